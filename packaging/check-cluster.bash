@@ -159,7 +159,7 @@ value_wins() {
 helm_uninstall() {
     local others
     helm uninstall interlock --namespace interlock-system
-    same definitions 7 "$(kubectl get customresourcedefinitions --output name | wc -l)"
+    same definitions 8 "$(kubectl get customresourcedefinitions --output name | wc -l)"
     # A missing kind must fail, and not pass for an empty list.
     others=$(kubectl get "deployments,services,roles,rolebindings,leases,validatingadmissionpolicies,$(stamping_kind)" \
         --namespace interlock-system --output name)

@@ -56,7 +56,7 @@ JOBS = {
         ("agent scale", 1, "Interlock denied.*shop-sre-bot/maxGPUs.*What would be allowed"),
         ("agent scale", 1, "requires approval.*upTo.hourly of policy shop-sre-bot"),
         ("interlock why", 2, "upTo.hourly"),
-        ("interlock why deployment/", 2, "Approval required.*Denied"),
+        ("interlock why deployment/", 2, "Required approval.*Denied"),
     ],
 }
 

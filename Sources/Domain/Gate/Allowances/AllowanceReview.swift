@@ -22,6 +22,8 @@ struct AllowanceReview: Sendable {
     private(set) var covered: Set<String> = []
     /// The bounds that the change exceeds. Each follows the word `it`.
     private(set) var excess: [String] = []
+    /// The listed actions whose bounds it exceeds.
+    private(set) var exceeded: Set<AllowedAction> = []
     /// What the ledger remembers if the change is admitted without approval.
     private(set) var records: [History.Step] = []
     /// When an earlier action stops counting against an exceeded bound.
@@ -125,6 +127,7 @@ struct AllowanceReview: Sendable {
         if [.scale, .create].contains(action), ceilings.contains(where: { $0.hourly != nil || $0.gpus != nil }) {
             hasCeiling = true
         }
+        if !results.contains(where: \.reasons.isEmpty) { exceeded.insert(action) }
         add(results)
     }
 

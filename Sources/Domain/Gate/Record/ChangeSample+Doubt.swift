@@ -39,12 +39,16 @@ extension ChangeSample {
 }
 
 extension GuardPolicySpec {
-    /// Whether one of its expressions has this name as a whole word.
+    /// Whether one of its expressions has this name as a whole word, or reads fields whose names it computes.
     fileprivate func mentions(_ name: String) -> Bool {
         var expressions: [String] = matchConditions.map(\.expression) + approvals.map(\.when)
         if let rules { expressions += rules.variables.map(\.expression) + rules.validations.map(\.expression) }
         func words(_ text: String) -> [Substring] { text.split { !$0.isLetter && !$0.isNumber && $0 != "_" } }
-        return expressions.contains { !words(name).isEmpty && words($0).contains(words(name)) }
+        return expressions.contains { text in
+            (!words(name).isEmpty && words(text).contains(words(name)))
+                || text.contains(/[\w)\]]\[\??\s*[A-Za-z_(]/)
+                || text.contains(/\.(all|exists\w*|transform\w+)\(\s*\w+\s*,\s*\w+\s*,/)
+        }
     }
 }
 

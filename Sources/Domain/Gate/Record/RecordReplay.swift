@@ -54,6 +54,13 @@ package struct RecordReplay: Sendable {
             }
         }
         entries.sort { $0.change.occurrence.at < $1.change.occurrence.at }
+        // A task that waited is one change, with its last verdict.
+        var later: Set<[String?]> = []
+        entries = entries.reversed().filter { change, _ in
+            guard change.group.source == .task, change.occurrence.name != nil else { return true }
+            return later.insert([change.namespace, change.occurrence.name]).inserted || change.group.hasPassed
+                || !change.occurrence.answers.isEmpty
+        }.reversed()
     }
 
     /// The changes before any evaluation.
@@ -67,8 +74,12 @@ package struct RecordReplay: Sendable {
 
     /// The oldest first.
     ///
-    /// - Parameter today: has the policies to try.
-    package func changes(in today: GateContext, progress: (Int, Int) -> Void = { _, _ in }) -> [ReplayedChange] {
+    /// - Parameters:
+    ///   - today: has the policies to try.
+    ///   - isEachAlone: whether earlier changes count toward no rate and no sum.
+    package func changes(in today: GateContext, isEachAlone: Bool = false, progress: (Int, Int) -> Void = { _, _ in })
+        -> [ReplayedChange]
+    {
         var commitments: Commitments = today.commitments
         commitments.operations = []
         commitments.increases = []
@@ -89,7 +100,7 @@ package struct RecordReplay: Sendable {
                 spend: .nothingSpent, signers: today.signers, now: change.occurrence.at)
             let input = GateInput(request, in: then)
             change.judge(input)
-            if change.outcome == .allowed || change.outcome == .approvalNeeded {
+            if !isEachAlone, change.outcome == .allowed || change.outcome == .approvalNeeded {
                 commitments.note(input, isApproved: change.outcome == .approvalNeeded)
             }
             change.settle(doubt: sample.doubt(about: change, input), input)

@@ -92,20 +92,27 @@ struct SampleMask {
         return path.dropFirst().first { !OpenFields.contain([$0], of: kind) } ?? path.last ?? ""
     }
 
-    /// A task without the content that it writes to other kinds, because a record outlasts the task's deletion.
+    /// A task without its checks and without the content that it writes to other kinds, because a record outlasts the task.
     static func mask(task: JSONValue, noting names: inout Set<String>) -> JSONValue {
-        if let elements = task.arrayValue { return .array(elements.map { mask(task: $0, noting: &names) }) }
-        guard var members = task.objectValue else { return task }
-        let kind: String? = members["target"]?["kind"]?.stringValue
-        let isForeign: Bool = kind != nil && kind != GPUNodePool.kind.kind && kind != AgentConfig.kind.kind
-        for key in members.keys {
-            if ["job", "patch", "sealed"].contains(key) || (isForeign && key == "spec") {
-                members[key] = nil
-                names.insert(key == "spec" ? "spec.changes" : key)
-            } else {
-                members[key] = members[key].map { mask(task: $0, noting: &names) }
-            }
+        var task: JSONValue = task
+        if task["spec"]?["verify"] != nil { names.insert("verify") }
+        task["spec"]?["verify"] = nil
+        for list in ["changes", "writes"] {
+            guard let changes = task["spec"]?[list]?.arrayValue else { continue }
+            task["spec"]?[list] = .array(
+                changes.map { change in
+                    let kind: String? = change["target"]?["kind"]?.stringValue
+                    let isOwn: Bool =
+                        [GPUNodePool.kind.kind, AgentConfig.kind.kind].contains(kind)
+                        && change["target"]?["apiVersion"]?.stringValue?.hasPrefix(InterlockGroup.name + "/") != false
+                    var members: JSONObject = change.objectValue ?? [:]
+                    members.removeAll {
+                        isOwn ? $0.key == "verify" : !["name", "target", "operation", "verb"].contains($0.key)
+                    }
+                    if JSONValue.object(members) != change { names.insert("spec.\(list)") }
+                    return .object(members)
+                })
         }
-        return .object(members)
+        return task
     }
 }

@@ -75,6 +75,16 @@ extension VerdictGroup {
     /// The kind of the objects that its occurrences name.
     package var kindName: String { source == .task ? AgentTask.kind.kind : changes.first?.kind.name ?? "" }
 
+    /// Only the repeats that satisfy a condition. Jobs and pods with different names share a group, whose texts name the latest.
+    package func narrowed(to isIncluded: (VerdictOccurrence) -> Bool) -> VerdictGroup {
+        var part: VerdictGroup = self
+        part.occurrences = occurrences.filter(isIncluded)
+        guard source == .write, changes.count == 1, let name = part.occurrences.last?.name else { return part }
+        part.summary = summary.replacing("\(kindName) \(changes[0].name)", with: "\(kindName) \(name)")
+        part.changes[0].name = name
+        return part
+    }
+
     fileprivate mutating func `continue`(_ earlier: VerdictGroup) {
         // A plan that is stopped gets its verdict again at each reconcile.
         let known: Set<String> = hasPassed ? [] : Set(earlier.occurrences.compactMap(\.plan))

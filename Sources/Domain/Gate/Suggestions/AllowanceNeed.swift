@@ -40,24 +40,30 @@ struct AllowanceNeed: Sendable {
         concern = concerns.min { $0.kind < $1.kind }
     }
 
+    var pods: Int { parts.compactMap(\.size?.pods).max() ?? 0 }
+
     private static func actions(of change: DecodedChange) -> [AllowedAction.Found] {
         // An autoscaler may do to its target what the requester could do itself.
         if change.change.through != nil { return [(.scale, change.differences.filter { $0.path == "/spec/replicas" })] }
-        let missing: [AllowedAction.Found] = change.missingActions
-        // Otherwise the actions are listed, and the change exceeds their bounds.
-        return missing.isEmpty ? change.actions : missing
+        let wanted: Set<AllowedAction> = change.allowances.exceeded.union(change.missingActions.map(\.action))
+        // A steep increase needs an entry with a ceiling, even if its action is listed.
+        let isSteep: Bool = !change.allowances.hasCeiling && change.workload?.isSteep(after: change.earlierPods) == true
+        return change.actions.filter {
+            wanted.contains($0.action) || (isSteep && [.scale, .create].contains($0.action))
+        }
     }
 
     private static func concerns(about change: DecodedChange) -> [PolicySuggestion.Concern] {
+        if change.change.operation == .delete, change.actions.isEmpty {
+            return [.init(.dataLost, "deletes an object that nothing recreates")]
+        }
         guard change.harms.isEmpty else { return change.harms.map(PolicySuggestion.Concern.init) }
         guard !change.change.kind.isOwn else { return [.init(.other, "changes a \(change.change.kind.name)")] }
         if change.change.direct?.verb == .connect {
             return [.init(.accessGained, "reaches whatever the pod can reach")]
         }
         let found: [AllowedAction.Found] = actions(of: change)
-        if change.change.operation == .delete {
-            return found.isEmpty ? [.init(.dataLost, "deletes an object that nothing recreates")] : []
-        }
+        if change.change.operation == .delete { return [] }
         // This action covers any field of the earlier revision, including a privilege that was removed since.
         if found.contains(where: { $0.action == .undoRollout }) {
             return [.init(.other, "exceeds the bounds of UndoRollout")]
@@ -65,6 +71,7 @@ struct AllowanceNeed: Sendable {
         if found.contains(where: { $0.action == .setImage && !$0.fields.otherRepositories.allSatisfy(isRepository) }) {
             return [.init(.unknown, "uses an image whose name is not valid")]
         }
+        if ProtectedKinds.isOpenable(change.change.kind) { return [.init(.accessGained, "changes a protected kind")] }
         let covered = Set(found.flatMap(\.fields).map(\.path))
         return change.unlisted.first { !covered.contains($0) }.map {
             [.init(.unknown, "sets a field that no action covers: \($0)")]

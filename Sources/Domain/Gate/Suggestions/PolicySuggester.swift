@@ -14,7 +14,7 @@ package struct PolicySuggester {
     private var rejections: [ObjectKey: String] = [:]
 
     package init(of records: [VerdictRecord], _ replay: RecordReplay, in context: GateContext, maximumHourly: Money) {
-        self.replay = replay.filter { $0.group.agent != nil && $0.group.grant == nil }
+        self.replay = replay.filter { $0.group.source != .edit && $0.group.grant == nil }
         self.context = context
         self.maximumHourly = maximumHourly
         for record in records {
@@ -31,7 +31,8 @@ package struct PolicySuggester {
         var homes: [String: GuardPolicy] = [:]
         for change in replay.recorded where change.group.changes.contains(where: { !$0.kind.isOwn }) {
             let policy: GuardPolicy = home(of: change)
-            homes[policy.metadata.name] = policy
+            let isNew: Bool = !context.policies.policies.contains { $0.name == policy.metadata.name }
+            if !isNew || change.group.agent != nil { homes[policy.metadata.name] = policy }
         }
         return homes.sorted { $0.key < $1.key }.map { suggestion(for: $0.value, progress: progress) }
     }
@@ -59,15 +60,15 @@ package struct PolicySuggester {
         let others: [CompiledPolicy] = context.policies.policies.filter { $0.name != policy.metadata.name }
         let own: RecordReplay = replay.filter { policy.spec.match.answer(for: $0.outline(in: context)) != .no }
         let opening: [Allowance] = Self.opening(of: policy.spec, for: own.recorded)
-        func replayed(with entries: [Allowance]) -> [ReplayedChange] {
+        func gate(with entries: [Allowance]) -> GateContext {
             var tried: GuardPolicy = policy
             tried.spec.enforcement = .enforce
             tried.spec.allow = (policy.spec.allow ?? []) + opening + entries
-            return own.changes(in: context.with(PolicySet(others + [PolicySet.compile(tried)])), progress: progress)
+            return context.with(PolicySet(others + [PolicySet.compile(tried)]))
         }
         let draft = AllowanceDraft(
             maximumHourly: maximumHourly, existing: Allowances(policy.spec).entries.map(\.allowance))
-        let before: [ReplayedChange] = replayed(with: [])
+        let before: [ReplayedChange] = own.changes(in: gate(with: []), progress: progress)
         var concerns: [Concern?] = before.map { concern(about: $0, draft) }
         var wanted: [Int] = before.indices.filter { before[$0].outcome == .approvalNeeded && concerns[$0] == nil }
         var entries: [Allowance] = []
@@ -76,12 +77,22 @@ package struct PolicySuggester {
         while true {
             entries = draft.entries(
                 for: wanted.compactMap { i in before[i].need.map { (before[i].occurrence.at, $0) } })
-            after = entries.isEmpty ? before : replayed(with: entries)
-            let barred: [AllowanceNeed.Part] = before.indices
-                .filter { concerns[$0].map { $0.kind <= .rejected } == true && after[$0].outcome == .allowed }
-                .flatMap { before[$0].need?.parts ?? [] }
-            for index in wanted where barred.contains(where: { before[index].needs($0.action, on: [$0.kind]) }) {
-                concerns[index] = Concern(.other, "an entry for it would also allow a change that needs a person")
+            after = entries.isEmpty ? before : own.changes(in: gate(with: entries), progress: progress)
+            // A rate that happens to be used up must not hide that an entry allows a change.
+            let alone: [ReplayedChange] =
+                concerns.contains { $0?.kind == .rejected }
+                ? own.changes(in: gate(with: entries), isEachAlone: true) : after
+            let barred: [AllowanceNeed] = before.indices.filter {
+                concerns[$0].map { $0.kind <= .rejected } == true && alone[$0].outcome == .allowed
+            }.compactMap { before[$0].need }
+            for need in barred {
+                let alike: [Int] = wanted.filter { index in
+                    need.parts.contains { before[index].needs($0.action, on: [$0.kind]) }
+                }
+                let larger: [Int] = alike.filter { before[$0].need?.pods ?? 0 >= need.pods }
+                for index in larger.isEmpty ? alike : larger {
+                    concerns[index] = Concern(.other, "an entry for it would also allow a change that needs a person")
+                }
             }
             let rest: [Int] = wanted.filter { concerns[$0] == nil && after[$0].outcome == .allowed }
             if rest == wanted { break }
@@ -90,7 +101,8 @@ package struct PolicySuggester {
         var result = PolicySuggestion(policy: policy, isInstalled: others.count < context.policies.policies.count)
         result.count(from: before, to: after, with: entries)
         result.lines = opening.map { .init(entry: $0, saved: 0) } + result.lines
-        result.list(zip(after, concerns).filter { $0.0.outcome != .allowed }.map { ($0, $1 ?? Self.verdict(on: $0)) })
+        let left: [Int] = before.indices.filter { before[$0].outcome != .allowed && after[$0].outcome != .allowed }
+        result.list(left.map { (after[$0], concerns[$0] ?? Self.verdict(on: after[$0])) })
         return result
     }
 
@@ -118,7 +130,9 @@ package struct PolicySuggester {
         guard change.outcome != .allowed else { return nil }
         guard change.outcome == .approvalNeeded, let need = change.need else { return Self.verdict(on: change) }
         if let concern = need.concern { return concern }
-        if let user = change.occurrence.task.flatMap({ rejections[ObjectKey(namespace: change.namespace, name: $0)] }) {
+        if let user = (change.group.source == .task ? change.occurrence.name : change.occurrence.task).flatMap({
+            rejections[ObjectKey(namespace: change.namespace, name: $0)]
+        }) {
             return Concern(.rejected, "was denied by \(user)")
         }
         if change.rules.contains(where: { $0.kind != .highImpact }) { return Self.verdict(on: change) }

@@ -140,8 +140,7 @@ extension ClusterSession {
     package func verdicts(ofTask name: String, in namespace: String) async throws -> [RecordedVerdicts.Entry] {
         RecordedVerdicts(try await verdictRecords(in: [namespace]).0, since: Timestamp(seconds: 0)).entries.compactMap {
             entry in
-            var group: VerdictGroup = entry.group
-            group.occurrences.removeAll { entry.group.task(of: $0) != name }
+            let group: VerdictGroup = entry.group.narrowed { entry.group.task(of: $0) == name }
             return group.occurrences.isEmpty ? nil : RecordedVerdicts.Entry(namespace: entry.namespace, group: group)
         }
     }
@@ -152,7 +151,7 @@ extension ClusterSession {
         do throws(APIError) {
             policies = try await client.listAll(GuardPolicy.kind).objects
         } catch {
-            guard error.isForbidden, gaps.count < namespaces.count else { throw error }
+            guard error.isForbidden, gaps.count < max(1, namespaces.count) else { throw error }
         }
         // A policy that cannot be decoded blocks all writes, and has counted none since.
         return RecordedVerdicts(

@@ -7,7 +7,7 @@ extension VerdictGroup {
     /// `Would have required approval`.
     package var result: String {
         switch outcome {
-        case .approvalNeeded: isAudited ? "Would have required approval" : "Approval required"
+        case .approvalNeeded: isAudited ? "Would have required approval" : "Required approval"
         case .denied: isAudited ? "Would have been denied" : "Denied"
         case .undecided: "Not evaluated"
         case .allowed, .approved: outcome.rawValue

@@ -30,17 +30,23 @@ package struct SuggestionReport {
         let annotations = stored.annotations.filter { !$0.key.hasPrefix("kubectl.kubernetes.io/") }
         if !stored.labels.isEmpty { metadata["labels"] = stored.labels.json }
         if !annotations.isEmpty { metadata["annotations"] = annotations.json }
+        // An explicit `halt: false` would end a halt that someone sets before the file is applied.
+        let defaults: JSONValue = GuardPolicySpec().json
+        var written: JSONObject = spec.json.objectValue ?? [:]
+        written.removeAll { $0.key != "enforcement" && defaults[$0.key] == $0.value }
         return [
             "apiVersion": .string(GuardPolicy.kind.apiVersion), "kind": .string(GuardPolicy.kind.kind),
-            "metadata": metadata, "spec": spec.json,
+            "metadata": metadata, "spec": .object(written),
         ]
     }
 
     /// The entries to add, or a whole policy if the agent has none.
-    package var draftLines: [String] {
+    ///
+    /// - Parameter options: those of this run that the next command must repeat, each after a space.
+    package func draftLines(options: String) -> [String] {
         guard suggestion.isInstalled else { return policyLines }
         guard !suggestion.lines.isEmpty else { return heading + remainders }
-        let command: String = Invocation.command("policy suggest --policy \(name) --enforce > policy.yaml")
+        let command: String = Invocation.command("policy suggest --policy \(name)\(options) --enforce > policy.yaml")
         return heading + ["# Add these entries to those that it has:", "allow:"] + entries + remainders
             + ["#", "# To get the whole policy with these entries, run:", Self.comment("  " + command)]
     }

@@ -15,7 +15,10 @@ struct AuditWorld {
         world.neighbors = []
     }
 
-    mutating func make(_ write: ObjectWrite, after pause: Duration = .seconds(10), task: String? = nil) {
+    mutating func make(
+        _ write: ObjectWrite, after pause: Duration = .seconds(10), task: String? = nil,
+        edit: (inout VerdictGroup, inout ChangeRequest) -> Void = { _, _ in }
+    ) {
         world.now = world.now + pause
         var occurrence = VerdictOccurrence()
         occurrence.at = world.now
@@ -27,7 +30,9 @@ struct AuditWorld {
         group.outcome = [.allow: .allowed, .requireApproval: .approvalNeeded][world.make(write)] ?? .denied
         group.isAudited = task == nil
         group.occurrences = [occurrence]
-        group.describe(world.request(write), replay: .wanted, under: world.policies)
+        var request = world.request(write)
+        edit(&group, &request)
+        group.describe(request, replay: .wanted, under: world.policies)
         add(group)
     }
 

@@ -70,6 +70,27 @@ struct PolicySuggestionTests {
         #expect(draft.lines.isEmpty && draft.remainders.first?.concern.kind == .rejected)
     }
 
+    @Test("a ceiling stays below a task that an approver has denied")
+    func deniedTask() throws {
+        var audit = try AuditWorld()
+        var denial = RecordedAnswer()
+        denial.answer = .deny
+        for size in [3, 5] { audit.make(WriteWorld.scale(from: 1, to: size)) }
+        audit.make(WriteWorld.scale(from: 1, to: 4)) { group, _ in
+            (group.source, group.outcome, group.isAudited) = (.task, .denied, false)
+            group.occurrences[0].answers = [denial]
+        }
+        #expect(try audit.suggestion()?.lines.map(\.entry.upTo?.pods) == [3])
+    }
+
+    @Test("only the action whose ceiling was exceeded gets an entry")
+    func exceeded() throws {
+        var audit = try AuditWorld("allow: [{actions: [Reconfigure]}, {actions: [Scale], upTo: {pods: 3}}]")
+        audit.make(
+            ObjectWrite(from: WriteWorld.web(), to: WriteWorld.web(replicas: 4, container: AuditWorld.env("A", "b"))))
+        #expect(try audit.suggestion()?.lines.flatMap(\.entry.actions) == [.scale])
+    }
+
     @Test("no entry is suggested where an approval rule would ask anyway")
     func rule() throws {
         var audit = try AuditWorld(

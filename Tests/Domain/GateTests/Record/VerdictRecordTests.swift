@@ -22,7 +22,11 @@ struct VerdictRecordTests {
         audit.make(both { WriteWorld.object("Secret", ["data": ["password": $0]]) })
         audit.make(both { WriteWorld.object("HelmRelease", in: "example.com/v1", ["spec": ["values": ["key": $0]]]) })
         audit.make(AuditWorld.exec("login", "--password=hunter3"))
-        #expect(audit.status.groups.count == 6 && !audit.status.json.text().contains("hunter"))
+        audit.make(WriteWorld.restart()) { _, request in
+            let change: JSONValue = ["target": ["kind": "ConfigMap"], "data": ["a": "hunter4"], "later": "hunter5"]
+            request.task = ["spec": ["changes": [change], "verify": [["job": ["args": ["hunter6"]]]]]]
+        }
+        #expect(audit.status.groups.count == 7 && !audit.status.json.text().contains("hunter"))
         #expect(audit.status.groups.last?.changes.first?.paths.contains { $0.contains("FEATURE_X") } == true)
     }
 
@@ -33,6 +37,7 @@ struct VerdictRecordTests {
         for time in ["one", "two"] { audit.make(WriteWorld.restart(at: time)) }
         #expect(audit.status.groups.map(\.count) == [2, 200])
         #expect(audit.status.groups[1].occurrences.count == VerdictGroup.maximumOccurrences)
+        #expect(audit.status.groups[1].narrowed { $0.name == "run-190" }.changes.map(\.name) == ["run-190"])
         #expect(audit.status.since(audit.world.now).groups.map(\.count) == [1])
     }
 
@@ -79,6 +84,10 @@ struct VerdictRecordTests {
         "a verdict that depends on a hidden value is unknown, unless the same policy gave it at the time",
         arguments: [
             "allow: [{actions: [SetValue], values: [{field: Env, name: LOG, values: [debug]}]}]",
+            """
+            allow: [{actions: [Reconfigure]}]
+            rules: {validations: [{name: any, expression: "object.spec.template.spec.containers[0].env.all(e, e.all(k, e[k] != 'x'))"}]}
+            """,
             """
             allow: [{actions: [Reconfigure]}]
             rules: {validations: [{name: quiet, expression: "object.spec.template.spec.containers[0].env[0].value == 'debug'"}]}

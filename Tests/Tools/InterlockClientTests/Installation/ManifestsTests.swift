@@ -10,7 +10,7 @@ struct ManifestsTests {
     func order() throws {
         let kinds = try Manifests.all().map { $0["kind"]?.stringValue ?? "" }
         #expect(kinds.prefix(6).allSatisfy { $0 == "CustomResourceDefinition" })
-        #expect(kinds.dropFirst(7).first == "Namespace")
+        #expect(kinds.dropFirst(8).first == "Namespace")
         #expect(kinds.last == "Deployment")
         #expect(kinds.contains("ServiceAccount"))
         #expect(kinds.contains("ClusterRoleBinding"))

@@ -34,7 +34,11 @@ extension ControllerContext {
         group.rules = assessment.verdict.rules + assessment.advisories
         group.occurrences = [occurrence]
         switch result.admission {
-        case .waiting: group.outcome = .approvalNeeded
+        case .waiting:
+            group.outcome = .approvalNeeded
+            if assessment.verdict.rules.contains(where: { $0.kind == .highImpact }) {
+                group.reason = "the impact is \(summary.impact.rawValue), because \(summary.impactCause)"
+            }
         case .denied:
             group.outcome = .denied
             group.reason = result.denialMessage
@@ -46,7 +50,8 @@ extension ControllerContext {
         }
         let isChange: Bool = !isRequestOnly && !request.change.changes.contains { $0.kind == .grant }
         group.describe(
-            request.change, replay: result.isAdmitted && isChange ? .wanted : .needless, under: cluster.policySetNow)
+            request.change, replay: isChange && (result.isAdmitted || task != nil) ? .wanted : .needless,
+            under: cluster.policySetNow)
         verdicts.add(group, in: request.change.namespace)
     }
 
@@ -68,7 +73,9 @@ extension ControllerContext {
         }
         let request: ChangeRequest = cluster.planner(in: task.metadata.namespace).request(
             for: .object(uid: ""), by: Planner.Requester(user: user), changes: changes)
-        group.describe(request, replay: .needless, under: cluster.policySetNow)
+        let isClosed: Bool = verdict.rules.contains { $0.kind == .closedTarget }
+        let cause: String = "the task was denied without a plan, because no enforced policy opened its targets"
+        group.describe(request, replay: isClosed ? .impossible(because: cause) : .needless, under: cluster.policySetNow)
         for index in group.changes.indices { group.changes[index].actions = [] }
         verdicts.add(group, in: task.metadata.namespace)
     }

@@ -51,7 +51,8 @@ extension WriteJudge {
         var occurrence = VerdictOccurrence()
         // A write that passes is recorded when its outcome is known, which can be after a later refusal.
         occurrence.at = write.arrivedAt
-        occurrence.name = write.write.target.name
+        // The plan of a Helm command has the objects of the release, and not its record.
+        occurrence.name = verdict.request?.changes.first?.target ?? write.write.target.name
         occurrence.task = verdict.task
         occurrence.command = verdict.command
         var group = VerdictGroup()

@@ -39,7 +39,7 @@ struct VerdictPage {
 
     var page: ConsolePage {
         ConsolePage(
-            title: group.summary, section: .writes, above: [Self.badge(group)],
+            title: group.summary, section: group.source == .write ? .writes : .policies, above: [Self.badge(group)],
             content: [ConsoleParts.card("Verdict", [facts, advice])] + group.changes.map(card) + [repeats])
     }
 
@@ -47,7 +47,7 @@ struct VerdictPage {
         ConsoleParts.facts([
             ("Reason", group.cause.isEmpty ? nil : HTML(group.cause)),
             ("Request", group.occurrences.last.flatMap(link)),
-            ("Policy", group.policy.map { ConsoleParts.link($0, to: ConsoleSection.policies.rawValue) }),
+            ("Policy", group.policy.map { ConsoleParts.link($0, to: PolicyFacts.address(of: $0)) }),
             ("Agent", group.agent.map { HTML($0) }), ("User", group.user.map { HTML($0) }),
             ("Namespace", HTML(entry.namespace)),
         ])
@@ -82,7 +82,7 @@ struct VerdictPage {
         let rows: [[HTML]] = shown.map { occurrence in
             [
                 ConsoleParts.lines(
-                    HTML(occurrence.name ?? NumberText.count(occurrence.count, "write")),
+                    HTML(occurrence.name ?? NumberText.count(occurrence.count, "request")),
                     link(toTaskOf: occurrence) ?? ""),
                 ConsoleParts.time(occurrence.at, now: now),
             ]

@@ -1,5 +1,6 @@
 import HTML
 import InterlockAPI
+import InterlockClient
 import KubeCore
 
 /// All policies: a table of their state, whose rows lead to their pages.
@@ -8,9 +9,12 @@ struct PoliciesPage {
     /// Nil if the visitor may not read them.
     let ledgers: [SpendLedger]?
     let now: Timestamp
+    var verdicts: [RecordedVerdicts.Entry] = []
 
     var facts: [PolicyFacts] {
-        policies.sorted { $0.metadata.name < $1.metadata.name }.map { PolicyFacts($0, ledgers: ledgers, now: now) }
+        policies.sorted { $0.metadata.name < $1.metadata.name }.map {
+            PolicyFacts($0, ledgers: ledgers, verdicts: verdicts, now: now)
+        }
     }
 
     /// It has no paging, because saved links lead to its rows.
@@ -31,5 +35,9 @@ extension PoliciesPage {
         self.init(
             policies: try await visit.all(GuardPolicy.self),
             ledgers: try await visit.unlessForbidden { try await visit.all(SpendLedger.self) }, now: visit.now)
+        verdicts = try await visit.session.verdicts(
+            in: visit.namespaces == .all ? [""] : Array(visit.namespaces.names),
+            since: now + (.zero - StoppedChanges.period)
+        ).entries
     }
 }

@@ -14,11 +14,11 @@ struct PolicyFacts {
     private let now: Timestamp
 
     /// - Parameter ledgers: nil if the visitor may not read them.
-    init(_ policy: GuardPolicy, ledgers: [SpendLedger]?, now: Timestamp) {
+    init(_ policy: GuardPolicy, ledgers: [SpendLedger]?, verdicts: [RecordedVerdicts.Entry] = [], now: Timestamp) {
         self.policy = policy
         compiled = PolicySet.compile(policy)
         gauges = BudgetGauge.all(of: policy, in: CostMonth(at: now), ledgers: ledgers ?? [], now: now)
-        stopped = StoppedChanges(policy: policy, now: now)
+        stopped = StoppedChanges(policy: policy, verdicts: verdicts, now: now)
         self.now = now
     }
 

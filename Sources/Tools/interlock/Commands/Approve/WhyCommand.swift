@@ -18,7 +18,7 @@ struct WhyCommand: AsyncParsableCommand {
             that changed it. For a workload or a deleted task, it shows the recorded verdicts.
 
               interlock why deployment/web -n shop
-                interlock why pool/checkout-prod/h100-inference
+              interlock why pool/checkout-prod/h100-inference
               interlock why restore-checkout-latency -A                    # in any namespace
               interlock why restore-checkout-latency --journal ./journal   # even after it was deleted
 

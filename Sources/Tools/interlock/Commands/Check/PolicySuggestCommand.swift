@@ -16,11 +16,12 @@ struct PolicySuggestCommand: AsyncParsableCommand {
             would have saved. It suggests no entry for a change that loses data or work, or that gains access, and \
             lists those for you to decide. The command changes nothing, and covers all namespaces unless you specify one.
 
-                interlock policy suggest -n shop
-                interlock policy suggest --policy shop-sre-bot --enforce > policy.yaml
-                interlock plan -f policy.yaml
+              interlock policy suggest -n shop
+              interlock policy suggest --policy shop-sre-bot --enforce > policy.yaml
+              interlock plan -f policy.yaml
 
-            You need the ClusterRole interlock-viewer in those namespaces, and interlock-reader for the cluster.
+            You need the ClusterRole interlock-viewer in those namespaces, and interlock-reader for the cluster. \
+            To preview a policy with plan, you need both for the cluster.
             """)
 
     @Option(help: ArgumentHelp("Print this whole GuardPolicy with the draft added.", valueName: "name"))
@@ -98,7 +99,12 @@ struct PolicySuggestCommand: AsyncParsableCommand {
                 "No matching changes by agents to workloads were recorded since \(since.time.withoutFraction). "
                     + "\(Invocation.command("doctor")) shows whether Interlock sees the writes of agents.")
         }
-        let documents: [[String]] = reports.map { policy != nil || enforce ? $0.policyLines : $0.draftLines }
+        var options: String = allNamespaces ? "" : connection.namespace.map { " -n \($0)" } ?? ""
+        if since.written != "31d" { options += " --since \(since.written)" }
+        if maxHourly != AllowanceDraft.defaultHourly.description { options += " --max-hourly \(maxHourly)" }
+        let documents: [[String]] = reports.map {
+            policy != nil || enforce ? $0.policyLines : $0.draftLines(options: options)
+        }
         for line in documents.joined(separator: ["---"]) { print(line) }
     }
 }

@@ -18,7 +18,7 @@ struct InstallCommand: AsyncParsableCommand {
             output of --webhook.
 
               interlock install | kubectl apply --server-side -f -
-              interlock install --apply --agent-group ai-agents --agent-group system:serviceaccounts:agents
+              interlock install --apply --agent-group ai-agents --agent-group system:serviceaccounts:ai-agents
               interlock install --crds > manifests/crds/interlock.dev.yaml
             """)
 

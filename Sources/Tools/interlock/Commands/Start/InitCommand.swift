@@ -13,7 +13,7 @@ struct InitCommand: AsyncParsableCommand {
             MachineDeployment with accelerators, their prices, an AgentConfig, roles, and a GuardPolicy in Audit mode \
             with tests. The command only reads the cluster, and applying the files does not change any nodes.
 
-              interlock init guard -n ml --agent-user system:serviceaccount:agents:agent-bot --approver-group platform
+              interlock init guard -n ml --agent-user system:serviceaccount:ai-agents:agent-bot --approver-group platform
 
             Pools for Karpenter NodePools use the namespace in -n. Other pools use the namespace of their node group \
             or MachineDeployment.
@@ -45,7 +45,7 @@ struct InitCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "A user who acts as the agent, such as system:serviceaccount:agents:agent-bot. Repeatable.",
+            "A user who acts as the agent, such as system:serviceaccount:ai-agents:agent-bot. Repeatable.",
             valueName: "name"))
     var agentUser: [String] = []
 

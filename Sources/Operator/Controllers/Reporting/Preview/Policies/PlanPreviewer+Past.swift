@@ -29,7 +29,9 @@ extension PlanPreviewer {
         // What the installed version allows can be stopped by leaving it out of the new one.
         let versions: [CompiledPolicy] = [policy, context.cluster.compiledPolicy(policy.name)].compactMap(\.self)
         var places: [[String]: Int] = [:]
-        for change in changes.reversed() {
+        // A task that was not admitted is among the pending changes, or never happened.
+        for change in changes.reversed()
+        where change.group.source == .write || change.group.hasPassed || change.request == nil {
             let (group, count) = (change.group, change.occurrence.count)
             let request: ChangeRequest = change.outline(in: gate)
             guard versions.contains(where: { $0.mayBeAbout(request) }) else { continue }
@@ -59,7 +61,8 @@ extension PlanPreviewer {
                 continue
             }
             var entry = PolicyPreview.Change(
-                kind: group.kindName, key: key, effect: group.source == .write ? group.summary : change.effect,
+                kind: group.kindName, key: key,
+                effect: group.source == .write ? group.narrowed { $0 == change.occurrence }.summary : change.effect,
                 outcome: change.outcome == .denied ? .denied : change.outcome == .held ? .held : .approvalNeeded,
                 rules: rules, at: change.occurrence.at, isRecorded: change.isRecorded)
             entry.count = count

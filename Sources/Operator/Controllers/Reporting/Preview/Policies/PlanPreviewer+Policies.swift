@@ -29,7 +29,7 @@ extension PlanPreviewer {
             addStanding(of: policy, in: gateContext, to: &preview)
             preview.actions =
                 PolicyActions(policy: policy, proposal: proposal, cluster: context.cluster, context: gateContext).all
-            preview.judgedWaiting = waiting.judged.count
+            preview.judgedWaiting = waiting.judged.count { policy.mayBeAbout($0.request) }
             preview.waiting = waiting.judged.compactMap { $0.change(by: policy) }
             func covers(_ namespace: String) -> Bool {
                 namespace.isEmpty
