@@ -10,7 +10,8 @@ import subprocess
 import sys
 
 import agents
-from axe_playwright_python.sync_playwright import Axe
+import plans
+from accessibility import findings
 from company import PAGES, SIZES, THEMES, chromium, company
 from playwright.sync_api import expect, sync_playwright
 from stage import INTERLOCK, wait
@@ -77,24 +78,17 @@ def signing_in(place, browser):
         assert submit(page, "Go") in (401, 403)
 
 
-# Only the findings leave the browser: the whole result takes longer to copy than to make.
-FINDINGS = """async () => (await axe.run({resultTypes: ["violations"]})).violations
-    .map(rule => `${rule.id}: ${rule.nodes[0].html.slice(0, 200)}`)"""
-
-
 CUT_OFF = """() => [...document.querySelectorAll("body *")]
     .filter(part => getComputedStyle(part).textOverflow === "ellipsis" && part.scrollWidth > part.clientWidth)
     .map(part => part.textContent)"""
 
 
 def every_page(place, browser):
-    axe = Axe().axe_script
     with step("no page breaks the content policy"), visit(place, browser, "about:blank") as page:
         for name, path in PAGES.items():
             with step(f"{name} fits, and axe finds nothing: wide and light, narrow and dark"):
                 assert page.goto(path).status == 200
                 assert page.get_by_text("interlock doctor").count() == 0, "it says that the controller does not work"
-                page.evaluate(axe)
                 # The theme decides the colours and the width the layout, so two of four combinations have all of both.
                 for size, theme in zip(SIZES, THEMES, strict=True):
                     page.set_viewport_size(SIZES[size])
@@ -102,7 +96,7 @@ def every_page(place, browser):
                     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"wider than {size} px"
                     if size == "390":
                         assert not (cut := page.evaluate(CUT_OFF)), f"cut off at {size} px: {cut}"
-                    found = page.evaluate(FINDINGS)
+                    found = findings(page)
                     assert not found, f"{size} px, {theme}: {found}"
 
 
@@ -140,6 +134,25 @@ def phone(place, browser):
         expect(page.locator("h1")).to_have_text("Activity")
 
 
+def plan_order(place, browser):
+    with plans.waiting(place) as paths, visit(place, browser, "about:blank", viewport=SIZES["390"]) as page:
+        for name, path in paths.items():
+            with step(f"a phone shows the effects of {name}, its diff, and then the decision"):
+                page.goto(path)
+                plans.check_order(page)
+                assert name in PAGES or not (found := findings(page)), found
+
+
+def policies(place, browser):
+    title = "the policies fit on two screens of a phone, and lead to their tables"
+    with step(title), visit(place, browser, PAGES["policies"], viewport=SIZES["390"]) as page:
+        assert page.evaluate("document.documentElement.scrollHeight <= 2 * innerHeight")
+        page.get_by_role("link", name="customer-agents").click()
+        expect(page.locator("#approvals tbody tr")).to_contain_text(["Every change"])
+        expect(page.locator("main")).not_to_contain_text("Baseline")
+        assert page.goto("/policies/missing").status == 404
+
+
 def activity(place, browser):
     path = "/activity?q=weekend-sale-capacity"
     with step("a change is one row, which opens to its steps in causal order"), visit(place, browser, path) as page:
@@ -148,8 +161,7 @@ def activity(place, browser):
         steps = page.locator(".change .timeline strong").all_inner_texts()
         causes = ["Requested", "Planned", "Decided", "Approved", "Admitted", "Change applied", "Succeeded"]
         assert [name for name in dict.fromkeys(steps) if name in causes] == causes, steps
-        page.evaluate(Axe().axe_script)
-        assert not (found := page.evaluate(FINDINGS)), found
+        assert not (found := findings(page)), found
     with step("a rollout is one row"), visit(place, browser, "/activity?q=support-assistant") as page:
         expect(page.locator(".change > summary", has_text="Rollout")).to_have_count(1)
 
@@ -294,6 +306,8 @@ PARTS = [
     every_page,
     queue,
     phone,
+    plan_order,
+    policies,
     activity,
     governed,
     nothing_hidden,

@@ -37,6 +37,8 @@ PAGES = {
     "writes": "/writes",
     "agent": "/agentconfig/support-prod/support-assistant",
     "policies": "/policies",
+    "policy": "/policies/production",
+    "policy-allow": "/policies/research",
     "schedules": "/schedules",
     "activity": "/activity",
     "halt": "/halt",

@@ -6,6 +6,7 @@ import itertools
 import subprocess
 from pathlib import Path
 
+from accessibility import findings
 from company import PAGES, SIZES, THEMES, Company, chromium, company
 from playwright.sync_api import sync_playwright
 
@@ -27,6 +28,7 @@ def arguments():
     parser.add_argument("--size", choices=SIZES, help="only this width")
     parser.add_argument("--theme", choices=THEMES, help="only this theme")
     parser.add_argument("--docs", action="store_true", help="update the screenshots in docs/images instead")
+    parser.add_argument("--axe", action="store_true", help="also print what axe finds on each page")
     parser.add_argument("--demo", metavar="FILE", help="use the running demo whose output is in this file")
     parser.add_argument("--company", metavar="DIRECTORY", help="play these files instead of the built-in company")
     parser.add_argument("--working-tree", action="store_true", help="take style and script from the source files")
@@ -60,6 +62,8 @@ def camera(place, browser, options, size, theme, **more):
             page.set_viewport_size(SIZES[size] | {"height": min(height, 8000)})
         page.screenshot(path=file)
         print(file, *([] if status == 200 else [f"(status {status})"]), flush=True)
+        if options.axe:
+            print("  axe:", findings(page) or "no findings", flush=True)
 
     with page.context:
         yield take
