@@ -11,7 +11,7 @@ import KubeRuntime
 struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Explain the state of a task, pool or agent, or the verdicts on a workload.",
+        abstract: "Explain the verdict on a task, pool, agent or workload.",
         discussion: """
             Shows the next step, the requester, the plan, the rules, and every approval with its proof of identity. \
             If an approval does not count, the output explains why. For a pool or an agent, it also shows the task \

@@ -10,7 +10,7 @@ import KubeRuntime
 struct PlanCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
-        abstract: "Show what a policy would stop, or what a manifest would change and cost.",
+        abstract: "Show what a policy would stop, or what a manifest would change.",
         discussion: """
             The API server computes the result in a dry run, and the verdict is the same as the controller's. The \
             command changes nothing.
