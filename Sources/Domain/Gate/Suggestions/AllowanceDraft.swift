@@ -52,13 +52,13 @@ package struct AllowanceDraft: Sendable {
                 if action != .setResources {
                     entry.lease = similar.compactMap(\.lease).min()
                     if entry.upTo?.gpus != 0 {
-                        entry.upTo?.hourly = hourly(for: own, among: requests, besides: similar)
+                        entry.upTo?.hourly = hourly(for: requests, besides: similar)
                     }
                 }
             }
             let rate: Int? = similar.compactMap(\.maxPerHour).max()
             if Self.rated.contains(action) || rate != nil {
-                let peak: Int = own.map { Self.hour(until: $0.at, of: own).count }.max() ?? 0
+                let peak: Int = Self.busiestHour(of: own, from: 0, adding: { sum, _, sign in sum + sign })
                 entry.maxPerHour = min(max(peak + (rate ?? 0), Self.minimumRate), Self.maximumRate)
             }
             if action == .scale { entry.minReplicas = similar.compactMap(\.minReplicas).min() }
@@ -67,14 +67,25 @@ package struct AllowanceDraft: Sendable {
         }
     }
 
-    private static func hour(until end: Timestamp, of requests: [Request]) -> [Request] {
-        requests.filter { $0.at <= end && end - $0.at < AllowanceReview.window.duration }
+    /// The highest sum within an hour. A request is added with the sign 1, and leaves the hour with -1.
+    private static func busiestHour<Sum: Comparable>(
+        of requests: [Request], from zero: Sum, adding add: (Sum, Request, Int) -> Sum
+    ) -> Sum {
+        var (sum, peak, first) = (zero, zero, 0)
+        for request in requests {
+            sum = add(sum, request, 1)
+            while request.at - requests[first].at >= AllowanceReview.window.duration {
+                sum = add(sum, requests[first], -1)
+                first += 1
+            }
+            peak = max(peak, sum)
+        }
+        return peak
     }
 
     /// The ceiling applies to the sum of the requester's recent increases, including those that other entries allow.
-    private func hourly(for own: [Request], among all: [Request], besides similar: [Allowance]) -> Money {
-        let peak: Money =
-            own.map { Self.hour(until: $0.at, of: all).map(\.need.hourly).reduce(.zero, +) }.max() ?? .zero
+    private func hourly(for requests: [Request], besides similar: [Allowance]) -> Money {
+        let peak: Money = Self.busiestHour(of: requests, from: Money.zero) { $0 + $1.need.hourly * $2 }
         let sum: Money = min(peak + (similar.compactMap(\.upTo?.hourly).max() ?? .zero), maximumHourly)
         return min(Money(Int64(sum.approximate.rounded(.up))), maximumHourly)
     }

@@ -80,7 +80,7 @@ package struct RecordedVerdicts: Sendable {
                 Gap(
                     namespace: record.metadata.namespace,
                     reason:
-                        "the record of namespace \(record.metadata.namespace) was full, and lacks some changes until \($0.withoutFraction)"
+                        "the record of namespace \(record.metadata.namespace) could not hold all changes, and lacks some until \($0.withoutFraction)"
                 )
             }
         }

@@ -30,10 +30,7 @@ extension PolicySummary {
 
     /// Changes for which the baseline approval applies.
     var baseline: [String] {
-        spec.enforcement != .enforce
-            || !Allowances(spec).entries.contains {
-                $0.allowance.actions == [.any] && $0.allowance.isUnconditional && $0.allowance.kinds.isEmpty
-            }
+        BaselineScope(spec) != nil
             ? ["\(Self.rest): someone other than the requester must approve them"] : []
     }
 

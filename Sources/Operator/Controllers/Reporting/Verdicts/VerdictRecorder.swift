@@ -65,6 +65,11 @@ actor VerdictRecorder {
                 unconfirmed[namespace] = nil
                 return 0
             }
+            // Content that the API server rejects must not block all later verdicts.
+            if let code = (error as? Status)?.code, [400, 413, 422].contains(code) {
+                unconfirmed[namespace]?.groups = []
+                unconfirmed[namespace]?.droppedUntil = now()
+            }
             logger.warning(
                 "cannot add to the record of verdicts; if this persists, run interlock doctor",
                 metadata: ["namespace": "\(namespace)", "error": "\(error)"])
