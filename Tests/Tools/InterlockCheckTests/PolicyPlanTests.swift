@@ -101,13 +101,14 @@ struct PolicyPlanTests {
 
     private func plan(
         _ spec: String, named name: String = "guard", in session: ClusterSession,
-        since: Timestamp? = nil
+        since: Timestamp = Timestamp(seconds: 0), withEdits: Bool = false
     ) async throws -> PolicyPreview {
-        // By default from the first task on, which leaves out the creation of the pool.
-        let tasks = try await session.verdicts(ofTask: "grew", in: "ml")
-        let since = try #require(since ?? tasks.first?.group.lastAt)
         let files = try Self.files(Self.header.replacing("guard}", with: "\(name)}") + "spec: \(spec)")
-        return try #require(try await files.policyPreviews(in: session, since: since, expecting: Self.admission).first)
+        var preview = try #require(
+            try await files.policyPreviews(in: session, since: since, expecting: Self.admission).first)
+        // The creation of the pool is a recorded change, too.
+        if !withEdits { preview.recent.removeAll { $0.kind != AgentTask.kind.kind } }
+        return preview
     }
 
     @Test("it names the pools, the waiting tasks and the recent tasks that the policy would stop, and writes nothing")
@@ -128,7 +129,7 @@ struct PolicyPlanTests {
             // The step of the past task was 2, whatever the pool has today.
             #expect(try await plan("{bounds: {maxScaleStep: 1, scaleWindow: 0s}}", in: session).recent.count == 1)
             #expect(try await plan("{bounds: {maxScaleStep: 2, scaleWindow: 0s}}", in: session).recent.isEmpty)
-            let all = try await plan("{bounds: {maxNodesPerPool: 3}}", in: session, since: Timestamp(seconds: 0))
+            let all = try await plan("{bounds: {maxNodesPerPool: 3}}", in: session, withEdits: true)
             #expect(all.recent.map(\.kind) == ["AgentTask", "GPUNodePool"] && all.gaps.isEmpty)
             let later = Timestamp.systemNow() + .seconds(60)
             #expect(try await plan("{bounds: {maxGPUs: 5}}", in: session, since: later).recent.isEmpty)

@@ -39,7 +39,8 @@ package struct RecordReplay: Sendable {
     ) {
         self.agents = agents
         for record in records {
-            for group in record.status.groups where group.sample != nil || group.omission != nil {
+            // Stored times are whole seconds, so the order of the groups decides within one.
+            for group in record.status.groups.reversed() where group.sample != nil || group.omission != nil {
                 // One that cannot be decoded is reported as not evaluated.
                 let sample: ChangeSample? = group.sample.flatMap { try? ChangeSample(parsing: $0) }
                 // The retries of a write that waits are one change.
