@@ -9,7 +9,9 @@ import Text
 package struct RecordedVerdicts: Sendable {
     package struct Entry: Sendable {
         package let namespace: String
-        package let group: VerdictGroup
+        package internal(set) var group: VerdictGroup
+        /// The IDs of the earlier groups whose repeats it includes.
+        package internal(set) var earlierIDs: [String] = []
     }
 
     /// Verdicts that are missing. The empty namespace stands for any.
@@ -47,7 +49,7 @@ package struct RecordedVerdicts: Sendable {
     /// The latest first.
     package var entries: [Entry] {
         let own: [Entry] = records.flatMap { record in
-            record.status.groups.map { Entry(namespace: record.metadata.namespace, group: $0) }
+            Self.entries(of: record)
         }
         let others: [StoppedWrite] = counted.recent.filter { write in
             !own.contains { entry in
@@ -59,6 +61,29 @@ package struct RecordedVerdicts: Sendable {
         }
         return (own + others.map { Entry(namespace: $0.namespace, group: VerdictGroup($0)) })
             .sorted { $0.group.lastAt > $1.group.lastAt }
+    }
+
+    /// A record keeps the restarts of two versions of a workload apart, for previews. To a reader, they are repeats.
+    private static func entries(of record: VerdictRecord) -> [Entry] {
+        var entries: [Entry] = []
+        var places: [VerdictGroup: Int] = [:]
+        for group in record.status.groups {
+            var shown: VerdictGroup = group
+            shown.id = ""
+            shown.occurrences = []
+            shown.sample = nil
+            shown.policiesDigest = nil
+            guard let place = places[shown] else {
+                places[shown] = entries.count
+                entries.append(Entry(namespace: record.metadata.namespace, group: group))
+                continue
+            }
+            entries[place].earlierIDs.append(group.id)
+            entries[place].group.occurrences = (group.occurrences + entries[place].group.occurrences).sorted {
+                $0.at < $1.at
+            }
+        }
+        return entries
     }
 
     /// Policies and records count the same writes, so each figure comes from the one that has more.

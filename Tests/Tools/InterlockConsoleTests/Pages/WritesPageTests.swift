@@ -25,12 +25,14 @@ struct WritesPageTests {
         let rule: JSONValue = [
             "policy": "baseline", "rule": "high-impact", "decision": "RequireApproval", "message": "m",
         ]
-        let repeats: JSONValue = [["at": Self.now.json, "count": 2, "name": "web", "task": "update-web-1"]]
+        let repeats: JSONValue = [["at": Self.now.json, "count": 1, "name": "web", "task": "update-web-1"]]
         let group: JSONValue = [
             "id": "a1", "source": "Write", "user": "bot", "summary": "Scale Deployment web", "operation": "Scale",
             "outcome": "ApprovalNeeded", "audited": false, "policy": "prod", "rules": [rule], "occurrences": repeats,
         ]
-        let status = try VerdictRecordStatus(json: ["counts": Self.counts(2), "groups": [group]])
+        let status = try VerdictRecordStatus(json: [
+            "counts": Self.counts(2), "groups": [group, group.merging(patch: ["id": "a0"])],
+        ])
         var policy = GuardPolicy(metadata: ObjectMeta(name: "prod"), spec: GuardPolicySpec())
         policy.status.writes = try WriteStatistics(json: ["counts": Self.counts(counted)])
         return RecordedVerdicts(
@@ -41,6 +43,7 @@ struct WritesPageTests {
     @Test("each row of Writes leads to its writes, and a write to its request")
     func links() throws {
         let overview = WriteOverview(of: try verdicts(), days: 7)
+        #expect(overview.entries.map(\.group.count) == [2])
         var list = WritesPage(overview: overview, scope: "", now: Self.now)
         for link in ["/writes/shop/a1", "/writes?user=bot", "/writes?action=Scale"] {
             #expect(list.page.markup.contains(link))

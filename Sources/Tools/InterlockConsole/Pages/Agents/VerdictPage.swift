@@ -18,7 +18,7 @@ struct VerdictPage {
 
     static func read(_ id: String, in namespace: String, _ visit: ConsoleVisit) async throws -> ConsolePage {
         let verdicts = try await visit.session.verdicts(in: [namespace], since: Timestamp(seconds: 0))
-        if let entry = verdicts.entries.first(where: { $0.group.id == id }) {
+        if let entry = verdicts.entries.first(where: { $0.group.id == id || $0.earlierIDs.contains(id) }) {
             return VerdictPage(entry: entry, now: visit.now).page
         }
         return verdicts.unreadable.first.map { .refusal($0.reason, in: .writes) }
@@ -54,7 +54,9 @@ struct VerdictPage {
     }
 
     private var advice: HTML {
-        guard group.outcome == .approvalNeeded, group.sample != nil else { return "" }
+        guard group.outcome == .approvalNeeded, group.sample != nil, group.changes.allSatisfy(\.effects.isEmpty) else {
+            return ""
+        }
         let command = HTML("code", [:], HTML("interlock policy suggest -n \(entry.namespace)"))
         return HTML(
             "p", ["class": "quiet small"], ["To see whether an entry of spec.allow would cover it, run ", command])

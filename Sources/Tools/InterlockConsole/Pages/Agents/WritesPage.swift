@@ -64,7 +64,7 @@ struct WritesPage {
             ConsoleParts.notice(.plain, HTML(overview.sentence + advice.joined())),
             Tile.row(tiles.compactMap(\.self)),
             overview.recent.isEmpty
-                ? "" : ConsoleParts.card("Writes that the policies do not allow", [list(overview.recent)]),
+                ? "" : ConsoleParts.card("Writes that the policies did not allow", [list(overview.recent)]),
             ConsoleParts.card("By operation", [table("Operation", overview.byAction, selectedBy: "action")]),
             ConsoleParts.card("By user", [table("User", overview.byUser, selectedBy: "user")]),
         ]
@@ -73,13 +73,15 @@ struct WritesPage {
     private func list(_ entries: [RecordedVerdicts.Entry]) -> HTML {
         let table = ConsoleTable(
             caption: "Recent writes",
-            columns: [.title("Change"), .short("Verdict"), .short("Agent"), .number("Times"), .short("Last")],
+            columns: [.title("Change"), .prose("Verdict"), .short("Agent"), .short("When")],
             rows: entries.prefix(Self.maximumRows).map { entry in
                 let write: VerdictGroup = entry.group
                 return [
                     ConsoleParts.link(write.summary, to: VerdictPage.address(of: entry)), VerdictPage.badge(write),
                     ConsoleParts.lines(HTML(write.agent ?? Self.short(write.user ?? "")), HTML(entry.namespace)),
-                    HTML(write.count.groupedText), ConsoleParts.time(write.lastAt, now: now),
+                    ConsoleParts.lines(
+                        ConsoleParts.time(write.lastAt, now: now),
+                        HTML(write.count == 1 ? "once" : "\(write.count.groupedText) times")),
                 ]
             })
         let rest: Int = entries.count - Self.maximumRows
