@@ -43,7 +43,7 @@ struct WritesPageTests {
     @Test("each row of Writes leads to its writes, and a write to its request")
     func links() throws {
         let overview = WriteOverview(of: try verdicts(), days: 7)
-        #expect(overview.entries.map(\.group.count) == [2])
+        #expect(overview.entries.map(\.group.occurrences.count) == [2])
         var list = WritesPage(overview: overview, scope: "", now: Self.now)
         for link in ["/writes/shop/a1", "/writes?user=bot", "/writes?action=Scale"] {
             #expect(list.page.markup.contains(link))
