@@ -14800,7 +14800,6 @@ spec:
             type: object
           spec:
             type: object
-            properties: {}
             description: Desired state.
           status:
             type: object

@@ -15,7 +15,9 @@ extension SchemaObject {
     public static var schema: Schema {
         var properties = JSONObject()
         for field in fields { properties[field.name] = .object(field.schema.json) }
-        var json: JSONObject = ["type": "object", "properties": .object(properties)]
+        var json: JSONObject = ["type": "object"]
+        // The API server drops an empty map, and the next server-side apply would then conflict with what is stored.
+        if !properties.isEmpty { json["properties"] = .object(properties) }
         let required = fields.filter(\.isRequired).map(\.name)
         if !required.isEmpty { json["required"] = required.json }
         if !rules.isEmpty { json["x-kubernetes-validations"] = .array(rules.map(\.json)) }
