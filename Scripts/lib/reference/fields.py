@@ -73,7 +73,7 @@ class Kind:
         """The table of an object, and then those of the objects inside it that have no section yet."""
         self.described.setdefault(identity(schema), (self.name, path))
         rows, inner = [], []
-        for name, field in schema["properties"].items():
+        for name, field in schema.get("properties", {}).items():
             if "description" not in field:
                 raise SourceError(f"{self.name}: {path}.{name} needs a description in Sources/Domain/InterlockAPI")
             prefix, suffix, element = unwrapped(field)
@@ -88,7 +88,8 @@ class Kind:
             rows.append([code(name) + (" **required**" if is_required else ""), prefix + form, description(field)])
         yield f"{'##' if is_top else '###'} `{path}`\n"
         yield table(["field", "type", "description"], rows)
-        plain = [(name, field) for name, field in schema["properties"].items() if "properties" not in field]
+        members = schema.get("properties", {})
+        plain = [(name, field) for name, field in members.items() if "properties" not in field]
         yield from rules([("", schema), *plain])
         for place, element in inner:
             yield from self.sections(place, element)
