@@ -60,7 +60,7 @@ class Run:
         for name in "bin", "home", "cluster":
             (story / name).mkdir(parents=True)
         (story / "bin/interlock").touch()
-        shutil.copytree(ROOT, story / "interlock", symlinks=True, ignore=_hidden_folders)
+        shutil.copytree(ROOT, story / "interlock", symlinks=True, ignore=_unneeded)
         self.launch(story, [], "story")
         _, output, status = self.wait()
         if status != 0:
@@ -102,9 +102,10 @@ class Run:
         return name, Path(f"{folder}.output").read_text(encoding="utf-8"), status
 
 
-def _hidden_folders(folder, names):
-    """Builds and the folders of tools, which can be large."""
-    return [name for name in names if name.startswith(".") and os.path.isdir(os.path.join(folder, name))]
+def _unneeded(folder: str, names: list[str]) -> list[str]:
+    """Builds, the folders of tools, and thousands of Swift files. No page reads them, and each gets a copy."""
+    hidden = [name for name in names if name.startswith(".") and os.path.isdir(os.path.join(folder, name))]
+    return hidden + [name for name in names if name.endswith(".swift")]
 
 
 def _remove(folder):

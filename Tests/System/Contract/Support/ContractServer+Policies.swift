@@ -60,7 +60,7 @@ extension ContractServer {
     private func policyVersions() async throws -> [String: String] {
         var versions: [String: String] = [:]
         for kind in admissionKinds {
-            for object in try await admin.listAll(kind).objects {
+            for object in try await admin.listAll(kind, options: ListOptions(content: .metadata)).objects {
                 versions["\(kind.kind)/\(object.objectName ?? "")"] =
                     object[path: "metadata", "resourceVersion"]?.stringValue
             }

@@ -148,7 +148,11 @@ struct Sandbox: Sendable {
         for kind in server.admissionKinds + [
             GuardPolicy.kind, PriceBook.kind, SpendLedger.kind, .customResourceDefinition, .namespace,
         ] {
-            for object in try await client.listAll(kind).objects {
+            // Decoding all definitions from etcd is the most expensive request of a test, so they come from the cache.
+            let version: String? = kind == .customResourceDefinition ? "0" : nil
+            for object in try await client.list(
+                kind, options: ListOptions(resourceVersion: version, content: .metadata)
+            ).objects {
                 guard let name = object.objectName, name.contains(suffix) else { continue }
                 if kind == SpendLedger.kind { try await cluster.close(ObjectKey(name: name)) }
                 try await eventually("\(name) to be deleted") { try await isDeleted(kind, name) }
