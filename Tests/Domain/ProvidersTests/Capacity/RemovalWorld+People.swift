@@ -64,10 +64,13 @@ extension RemovalWorld {
         waiting = resize
         if chance(2) { return waiting = nil }
         guard chance(20) else { return }
+        // A node above the old size leaves with or without the resize, so the plan does not list it.
+        let hasSurplus = nodes.count > size
         admit(resize.read == nil ? nil : resize.terms, read: resize.read)
         status.admit(resize.after, broughtBy: nil, at: now)
         waiting = nil
-        planned = status.activeLeases.isEmpty && status.leaving.isEmpty ? Set(shown?.nodeNames ?? []) : nil
+        planned =
+            status.activeLeases.isEmpty && status.leaving.isEmpty && !hasSurplus ? Set(shown?.nodeNames ?? []) : nil
     }
 
     private mutating func deletePool() {

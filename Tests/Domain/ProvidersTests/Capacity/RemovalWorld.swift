@@ -61,7 +61,6 @@ struct RemovalWorld {
     var planned: Set<String>?
     let isStatic: Bool
     var staticReplicas = 0
-    var hadSurplus = false
     var counter = 0
     var lastReconcile = Timestamp(seconds: 0)
     var outcomes: [Outcome: Int] = [:]
@@ -153,7 +152,7 @@ struct RemovalWorld {
         let due = Set(status.leaving.filter { $0.drainAt.map { $0 <= now } ?? false }.map(\.uid))
         status.leaving = first.leaving(with: read)
         if !first.hasNodesToRemove { status.endDrainApproval() }
-        if let planned, removal.foreseen == nil, status.scaleDowns.isEmpty, !hadSurplus {
+        if let planned, removal.foreseen == nil, status.scaleDowns.isEmpty {
             let busy = Set(status.leaving.filter { $0.podCount != nil }.map(\.name))
             #expect(busy == planned, "the nodes of the plan are removed; \(seed)")
         }
@@ -191,7 +190,6 @@ struct RemovalWorld {
             machines: nodes.map { _ in [:] }, nodes: [])
         staticReplicas = KarpenterProvider.staticReplicas(admitted: size, observed)
         checkOvershoot(hasDeleted: !deleted.isEmpty, seed)
-        hadSurplus = nodes.count > size
     }
 
     mutating func count(_ outcome: Outcome) { outcomes[outcome, default: 0] += 1 }
