@@ -12,6 +12,8 @@ import Providers
 actor VerdictRecorder {
     /// etcd keeps each version of an object until its next compaction, so the rate of all records together is limited.
     static let bytesPerSecond: Int = 131_072
+    /// In rounds, which take about a second.
+    private static let longestPause: Int = 30
 
     private let queue: VerdictQueue
     private let client: any ClusterClient
@@ -19,6 +21,8 @@ actor VerdictRecorder {
     private let logger: Logger
     /// Additions whose write failed, or whose answer was lost.
     private var unconfirmed: [String: VerdictRecordStatus] = [:]
+    /// For each namespace whose last write failed, in rounds: the length of its pause, and what is left of it.
+    private var pauses: [String: (length: Int, left: Int)] = [:]
 
     init(_ queue: VerdictQueue, client: any ClusterClient, now: @escaping @Sendable () -> Timestamp, logger: Logger) {
         self.queue = queue
@@ -30,14 +34,26 @@ actor VerdictRecorder {
     /// Runs until the task is cancelled.
     func run() async throws {
         for await _ in queue.additions {
-            var pause: Duration = .seconds(1)
             repeat {
-                for namespace in namespaces {
-                    try await Task.sleep(for: .seconds(await store(in: namespace)) / Self.bytesPerSecond)
-                }
-                try await Task.sleep(for: pause)
-                pause = min(pause * 2, .seconds(30))
-            } while !unconfirmed.isEmpty
+                try await storeRound { try await Task.sleep(for: .seconds($0) / Self.bytesPerSecond) }
+                try await Task.sleep(for: .seconds(1))
+            } while !namespaces.isEmpty
+        }
+    }
+
+    /// Writes once to each namespace. One whose writes fail skips more and more rounds, so that it delays no other.
+    ///
+    /// - Parameter throttle: gets the number of bytes after each write.
+    func storeRound(throttle: @Sendable (Int) async throws -> Void) async rethrows {
+        for namespace in Set(namespaces) {
+            let (length, left) = pauses[namespace] ?? (0, 0)
+            guard left == 0 else {
+                pauses[namespace] = (length, left - 1)
+                continue
+            }
+            try await throttle(await store(in: namespace))
+            let next: Int = min(length * 2 + 1, Self.longestPause)
+            pauses[namespace] = unconfirmed[namespace] == nil ? nil : (next, length)
         }
     }
 
