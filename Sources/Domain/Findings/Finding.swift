@@ -119,8 +119,9 @@ package enum Finding: Sendable, Hashable {
     // MARK: Targets
 
     /// `through` is the object of the change, if it only acts on `target`. `policy` is the one that should allow it; nil if
-    /// that takes a new policy.
-    case kindNotAllowed(target: String, kind: String, through: String?, policy: String? = nil)
+    /// that takes a new policy. `auditingPolicy` lists the kind, but is not enforced.
+    case kindNotAllowed(
+        target: String, kind: String, through: String?, policy: String? = nil, auditingPolicy: String? = nil)
     case targetProtected(cause: String)
     case nodeChangeNotAllowed(target: String)
     case nameReserved(target: String)

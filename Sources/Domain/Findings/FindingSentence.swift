@@ -121,7 +121,9 @@ package struct FindingSentence: Sendable {
         case .tooManyRequests(let requester, let namespace, let limit, let retryAt, let isBuiltIn):
             "\(requester) has made \(NumberText.count(limit, "request")) within a minute in namespace \(namespace), and \(allowance(limit, isBuiltIn)); retry at \(retryAt) or later"
 
-        case .kindNotAllowed(let target, let kind, let through, let policy):
+        case .kindNotAllowed(let target, _, _, _, let audit?):
+            "no enforced policy allows tasks to change \(target), and the audit of policy \(audit) covers only direct writes; an administrator can set spec.enforcement of that policy to Enforce"
+        case .kindNotAllowed(let target, let kind, let through, let policy, nil):
             "no policy allows agents to change \(target)\(part(through) { ", on which \($0) acts" }); \(Self.advice(toAllow: "kinds: [\(kind)]", in: policy))"
         case .nodeChangeNotAllowed(let target):
             "\(target): agents can only cordon and uncordon nodes; a human must make other changes"

@@ -46,7 +46,7 @@ struct EffectSearch {
         else { return }
         if change.before != nil { searchExisting() }
         // Without an allowance for them, labels need approval anyway.
-        if searchesSelectors || policies.allowsLabels || change.state.grantedUIDs != nil, change.through == nil,
+        if searchesSelectors || policies.needsLabelEffects || change.state.grantedUIDs != nil, change.through == nil,
             !isDeletion
         {
             searchSelectors()

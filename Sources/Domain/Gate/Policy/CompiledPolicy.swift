@@ -119,7 +119,7 @@ public struct PolicySet: Sendable {
     /// The enforced, valid policies that allow an action.
     let allowing: [CompiledPolicy]
     /// Whether an allowance can cover the labels of pods, or may come to: a preview of a longer list needs their effects.
-    let allowsLabels: Bool
+    let needsLabelEffects: Bool
     /// False only if no expression reads `cost`, and no allowance has a ceiling for it.
     let mayReadCost: Bool
     /// From all policies, too.
@@ -131,7 +131,7 @@ public struct PolicySet: Sendable {
         identities = self.policies.flatMap { $0.spec?.identities ?? [] }
         hasRules = policies.contains { !$0.rules.isEmpty }
         allowing = self.policies.filter { $0.isEnforced && $0.problems.isEmpty && $0.allowances.hasActions }
-        allowsLabels = policies.contains { $0.audit != nil || $0.content.allow?.isEmpty == false }
+        needsLabelEffects = policies.contains { $0.audit != nil || $0.content.allow?.isEmpty == false }
         mayReadCost = policies.contains { policy in
             policy.rules.mayReadCost || policy.allowances.entries.contains { $0.allowance.upTo?.hourly != nil }
         }

@@ -22,8 +22,8 @@ enum OpenKinds {
             var policy: String? { input.context.policies.placeForAllowance(of: kind, for: input.request) }
             guard matching.contains(where: { $0.policy.allowances.openKinds.contains(kind) }) else {
                 if input.request.isManifest { return [] }
-                let finding = Finding.kindNotAllowed(
-                    target: change.title, kind: kind.rawValue, through: change.change.through, policy: policy)
+                let finding: Finding = input.context.policies.finding(
+                    onClosed: kind, of: change.title, through: change.change.through, for: input.request)
                 return [denial("kind", .closedTarget, finding, at: place)]
             }
             let allowed: [String] = matching.flatMap(\.policy.allowances.entries).filter { $0.applies(to: kind) }
@@ -115,8 +115,16 @@ extension PolicySet {
         if kind.isOwn { return nil }
         if let reason = ProtectedKinds.reason(kind) { return .targetProtected(cause: "\(title): \(reason)") }
         if isOpen(kind, for: request) { return nil }
+        return finding(onClosed: kind, of: title, through: actor, for: request)
+    }
+
+    fileprivate func finding(
+        onClosed kind: TargetKind, of target: String, through actor: String?, for request: ChangeRequest
+    ) -> Finding {
+        let isTask: Bool = request.changes.allSatisfy { $0.direct == nil }
         return .kindNotAllowed(
-            target: title, kind: kind.rawValue, through: actor, policy: placeForAllowance(of: kind, for: request))
+            target: target, kind: kind.rawValue, through: actor, policy: placeForAllowance(of: kind, for: request),
+            auditingPolicy: isTask ? policies.first { $0.audit?.covers(kind, of: request) == true }?.name : nil)
     }
 
     /// Whether an entry of `spec.allow` opens the kind of a change. A policy that also matches the kind, such as one with a

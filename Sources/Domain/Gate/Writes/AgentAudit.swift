@@ -41,8 +41,15 @@ package struct AgentAudit: Sendable, Hashable {
     }
 
     func covers(_ change: TargetChange, of request: ChangeRequest) -> Bool {
-        request.agent?.isEnabled == true && kinds.contains(change.kind)
-            && min(match.answer(for: request), match.answer(for: change)) == .surely
+        covers(change.kind, of: request) && match.answer(for: change) == .surely
+    }
+
+    func covers(_ kind: TargetKind, of request: ChangeRequest) -> Bool {
+        request.agent?.isEnabled == true && kinds.contains(kind) && match.answer(for: request) == .surely
+    }
+
+    func mayCover(_ kind: TargetKind, in namespace: String) -> Bool {
+        kinds.contains(kind) && match.namespaceAnswer(namespace, labels: nil) != .no
     }
 
     package var namespaces: [String] { match.namespaces }

@@ -47,9 +47,10 @@ extension PolicySet {
     }
 
     /// Whether it is worth reading the revisions of the target. A restart alone never is an undo.
-    package func mayBeUndo(_ change: TargetChange) -> Bool {
+    package func mayBeUndo(_ change: TargetChange, in namespace: String) -> Bool {
         guard let before = change.before?["template"], let after = change.after?["template"],
-            allowsUndo(of: change.kind) || policies.contains(where: { $0.audit != nil })
+            allowsUndo(of: change.kind)
+                || policies.contains(where: { $0.audit?.mayCover(change.kind, in: namespace) == true })
         else { return false }
         return JSONDifference.between(before: before, after: after).contains {
             $0.to == nil || FieldPath($0.path).steps.last != WrittenContent.restartAnnotation

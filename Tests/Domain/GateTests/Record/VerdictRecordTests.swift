@@ -101,6 +101,14 @@ struct VerdictRecordTests {
         #expect(try same.replay(under: spec) == [.allowed])
     }
 
+    @Test("an audit makes the controller read revisions only in its own namespaces")
+    func revisions() throws {
+        let policies = try AuditWorld("enforcement: Audit\nmatch: {namespaces: [shop], users: [bot]}\nallow: []").world
+            .policies
+        let change = AuditWorld.setting(["image": "example.com/web:2"]).change(named: "write")
+        #expect(policies.mayBeUndo(change, in: "shop") && !policies.mayBeUndo(change, in: "other"))
+    }
+
     @Test("an empty list audits the agent that it names, unless the policy tries out a restriction")
     func emptyList() throws {
         let bare = "enforcement: Audit\nmatch: {namespaces: [shop], users: [bot]}\nallow: []\n"

@@ -109,7 +109,7 @@ struct ClusterTargets: TargetSource {
     func described(_ change: TargetChange, isForApproval: Bool) throws -> TargetChange {
         try descriptions.answer(to: change.name) { [access, policies] in
             var change = try await access.workloads.described(change, isForApproval: isForApproval)
-            if change.through == nil, policies.mayBeUndo(change) {
+            if change.through == nil, policies.mayBeUndo(change, in: access.task.namespace) {
                 change.state.restoresRevision = try await access.workloads.isUndo(change)
                 change.state.isUndo = change.state.restoresRevision && policies.allowsUndo(of: change.kind)
             }
