@@ -15058,7 +15058,7 @@ spec:
                             description: Equal for the direct writes of one command, which share an approval.
                             type: string
                           plan:
-                            description: 'For a task or an edit: the digest of the plan.'
+                            description: 'For a task or an edit: the digest of the plan, or of the UID of a task that has none.'
                             type: string
                           answers:
                             description: Approvals that admitted the plan, or the denial by a user.
@@ -15087,6 +15087,9 @@ spec:
                                   - Signature
                                   - SecurityKey
                                   - Unverified
+                                justification:
+                                  description: Reason that the user gave, up to 200 characters.
+                                  type: string
                               required:
                               - by
                               - answer

@@ -87,7 +87,7 @@ class Kind:
             is_required = name in schema.get("required", []) and not path.startswith("status")
             rows.append([code(name) + (" **required**" if is_required else ""), prefix + form, description(field)])
         yield f"{'##' if is_top else '###'} `{path}`\n"
-        yield table(["field", "type", "description"], rows)
+        yield table(["field", "type", "description"], rows) if rows else "It has no fields.\n"
         members = schema.get("properties", {})
         plain = [(name, field) for name, field in members.items() if "properties" not in field]
         yield from rules([("", schema), *plain])

@@ -14,6 +14,7 @@ package struct PlanSummary: Sendable, Hashable {
     package var impact: Impact = .none
     /// `it deletes a pool with 14 nodes`.
     package var impactCause: String = ""
+    package var impactText: String { "the impact is \(impact.rawValue), because \(impactCause)" }
     /// `an administrator can add {actions: [Restart], kinds: [Deployment.apps]} to spec.allow of policy shop`.
     package var advice: String?
     /// One entry for each change of a pool that drains busy nodes.

@@ -58,6 +58,13 @@ struct ChangeSample: Sendable {
             change.unapproved = []
             change.knownOwners = []
             if hasVaryingName {
+                // `kubectl create job` names the container after the Job.
+                if var containers = change.after?[path: "template", "spec", "containers"]?.arrayValue,
+                    containers.first?["name"]?.stringValue == change.target
+                {
+                    containers[0]["name"] = nil
+                    change.after?["template"]?["spec"]?["containers"] = .array(containers)
+                }
                 change.target = ""
                 // Pods of one workload differ in their node and in generated names.
                 if change.operation == .delete || change.direct?.verb == .connect {

@@ -72,7 +72,9 @@ extension RecordedChange {
         if change.before != nil, change.operation != .delete, change.direct?.verb != .connect {
             paths = decoded.differences.prefix(VerdictGroup.maximumPaths).map { VerdictGroup.short($0.path, to: 200) }
         }
-        guard let known = change.state.knownEffects else { return }
+        // A task that is denied before its targets are read has no content.
+        guard change.before != nil || change.after != nil || change.direct != nil, let known = change.state.knownEffects
+        else { return }
         actions = AllowedAction.all(in: decoded, under: policies).map(\.action) + (known.isCleanup ? [.cleanup] : [])
         effects = known.found.map(\.effect) + decoded.gainedAccess(through: decoded.differences.map(\.path))
     }

@@ -86,8 +86,8 @@ extension VerdictGroup {
     }
 
     fileprivate mutating func `continue`(_ earlier: VerdictGroup) {
-        // A plan that is stopped gets its verdict again at each reconcile.
-        let known: Set<String> = hasPassed ? [] : Set(earlier.occurrences.compactMap(\.plan))
+        // A plan that is stopped gets its verdict again at each reconcile. Only an edit can pass twice with one digest.
+        let known: Set<String> = hasPassed && source == .edit ? [] : Set(earlier.occurrences.compactMap(\.plan))
         let new: [VerdictOccurrence] = occurrences.filter { !($0.plan.map(known.contains) ?? false) }
         occurrences = (earlier.occurrences + new).sorted { $0.at < $1.at }
         while occurrences.count > Self.maximumOccurrences {

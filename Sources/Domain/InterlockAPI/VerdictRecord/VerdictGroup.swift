@@ -95,7 +95,8 @@ package struct VerdictOccurrence: SchemaObject {
         .optional("name", \.name, "Name of the task, or of the object that was written or edited."),
         .optional("task", \.task, "For a direct write: the AgentTask that requests its approval."),
         .optional("command", \.command, "Equal for the direct writes of one command, which share an approval."),
-        .optional("plan", \.plan, "For a task or an edit: the digest of the plan."),
+        .optional(
+            "plan", \.plan, "For a task or an edit: the digest of the plan, or of the UID of a task that has none."),
         .collection("answers", \.answers, "Approvals that admitted the plan, or the denial by a user.", .atomicItems),
     ]
 }
@@ -106,6 +107,7 @@ package struct RecordedAnswer: SchemaObject {
     package var person: String?
     package var answer: ApprovalAnswer = .approve
     package var method: ApprovalMethod = .unverified
+    package var justification: String?
 
     package init() {}
 
@@ -114,6 +116,8 @@ package struct RecordedAnswer: SchemaObject {
         person = given.person
         answer = given.answer
         method = given.method
+        let text: String.UnicodeScalarView = given.justification.unicodeScalars
+        if !text.isEmpty { justification = text.count > 200 ? String(text.prefix(199)) + "…" : given.justification }
     }
 
     package static let fields: [Field<Self>] = [
@@ -121,5 +125,6 @@ package struct RecordedAnswer: SchemaObject {
         .optional("person", \.person, "Person with that name in the identities of a policy."),
         .required("answer", \.answer, "What the user decided."),
         .required("method", \.method, "How the user's identity was proven."),
+        .optional("justification", \.justification, "Reason that the user gave, up to 200 characters."),
     ]
 }

@@ -46,14 +46,15 @@ package struct HistoryEntry: Sendable, Hashable {
 }
 
 extension HistoryEntry {
-    /// A record has the time of the verdict, and no reasons.
+    /// A record has the time of the verdict, and not that of each decision.
     static func all(of occurrence: VerdictOccurrence, in group: VerdictGroup, _ namespace: String) -> [HistoryEntry] {
         guard let name = occurrence.name, let digest = occurrence.plan else { return [] }
         return occurrence.answers.map { answer in
             HistoryEntry(
                 action: Action(answer.answer), at: occurrence.at.withoutFraction, by: answer.by, person: answer.person,
                 method: answer.method,
-                justification: "", kind: group.kindName, key: ObjectKey(namespace: namespace, name: name),
+                justification: answer.justification ?? "", kind: group.kindName,
+                key: ObjectKey(namespace: namespace, name: name),
                 name: NamedKind(word: group.kindName)?.argument(name) ?? name, digest: digest, change: group.summary,
                 requester: group.user,
                 outcome: group.hasPassed ? "Admitted" : ConditionReason.denied)

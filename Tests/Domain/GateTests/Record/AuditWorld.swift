@@ -78,7 +78,7 @@ struct AuditWorld {
     }
 
     static func job(_ name: String) -> ObjectWrite {
-        let container: JSONValue = ["name": "main", "image": "example.com/eval:1", "args": [.string(name)]]
+        let container: JSONValue = ["name": .string(name), "image": "example.com/eval:1", "args": [.string(name)]]
         let spec: JSONValue = ["activeDeadlineSeconds": 600, "template": ["spec": ["containers": [container]]]]
         return ObjectWrite(
             from: nil, to: ["apiVersion": "batch/v1", "kind": "Job", "metadata": ["name": .string(name)], "spec": spec])

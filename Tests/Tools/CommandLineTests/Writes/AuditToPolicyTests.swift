@@ -40,6 +40,36 @@ extension DirectWriteTests {
         }
     }
 
+    @Test("a task that is denied during an audit names the audit, and the draft says that it was not evaluated")
+    func taskDuringAudit() async throws {
+        try await GuardedShop.run(policy: ["enforcement": "Audit"]) { shop, _ in
+            let target: JSONValue = ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"]
+            let spec: JSONValue = [
+                "agent": "helper", "objective": "grow",
+                "changes": [["name": "web", "target": target, "spec": ["replicas": 4]]],
+            ]
+            _ = try await shop.agent.client.create(
+                AgentTask.kind, namespace: "shop",
+                object: [
+                    "apiVersion": "interlock.dev/v1alpha1", "kind": "AgentTask", "metadata": ["name": "grow"],
+                    "spec": spec,
+                ])
+            let task = try await shop.cluster.expectPhase(.denied, of: shop.key("grow"))
+            #expect(task.status.verdict?.rules.first?.values["auditingPolicy"] == "shop-helper")
+            try await expectRecord(of: 1, in: shop)
+            let record = try await shop.cluster.read(VerdictRecord.self, shop.key(VerdictRecord.name))
+            let group = try #require(record?.status.groups.first { $0.source == .task })
+            #expect(group.changes.map(\.actions) == [[]])
+
+            // A conflict on the status of the task makes the controller record the same verdict again.
+            var status = try #require(record?.status)
+            status.groups = [group]
+            status.add(status)
+            #expect(status.groups.map(\.count) == [1])
+            #expect(try await shop.interlock("policy", "suggest", as: "admin").output.contains("Change Deployment web"))
+        }
+    }
+
     @Test("history shows a decision once, also after its task is deleted")
     func recordedDecision() async throws {
         try await GuardedShop.run { shop, _ in
@@ -49,11 +79,11 @@ extension DirectWriteTests {
             try await expectRecord(of: 2, in: shop)
             func decisions() async throws -> [JSONValue?]? {
                 try JSONValue(parsing: try await shop.interlock("history", "-o", "json", as: "alice").output)["items"]?
-                    .arrayValue?.flatMap { [$0["by"], $0["decision"]] }
+                    .arrayValue?.flatMap { [$0["by"], $0["decision"], $0["justification"]] }
             }
-            #expect(try await decisions() == ["alice", "Denied"])
+            #expect(try await decisions() == ["alice", "Denied", "seen"])
             _ = try await shop.admin.client.delete(AgentTask.kind, namespace: "shop", name: task.metadata.name)
-            #expect(try await decisions() == ["alice", "Denied"])
+            #expect(try await decisions() == ["alice", "Denied", "seen"])
             #expect(try await shop.interlock("why", "deployment", "chat", as: "alice").code == 3)
         }
     }

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import Summaries
 
@@ -37,7 +38,7 @@ extension ControllerContext {
         case .waiting:
             group.outcome = .approvalNeeded
             if assessment.verdict.rules.contains(where: { $0.kind == .highImpact }) {
-                group.reason = "the impact is \(summary.impact.rawValue), because \(summary.impactCause)"
+                group.reason = summary.impactText
             }
         case .denied:
             group.outcome = .denied
@@ -61,6 +62,8 @@ extension ControllerContext {
         var occurrence = VerdictOccurrence()
         occurrence.at = now
         occurrence.name = task.metadata.name
+        // The task is denied again if the write of its status has a conflict.
+        occurrence.plan = ContentDigest.sha256(.string(task.metadata.uid))
         var group = VerdictGroup()
         group.source = .task
         group.summary = "Change " + task.spec.changes.map(\.target.title).inWords
@@ -76,7 +79,7 @@ extension ControllerContext {
         let isClosed: Bool = verdict.rules.contains { $0.kind == .closedTarget }
         let cause: String = "the task was denied without a plan, because no enforced policy opened its targets"
         group.describe(request, replay: isClosed ? .impossible(because: cause) : .needless, under: cluster.policySetNow)
-        for index in group.changes.indices { group.changes[index].actions = [] }
+
         verdicts.add(group, in: task.metadata.namespace)
     }
 }

@@ -21,7 +21,7 @@ extension WriteJudge {
             String(verdict.headline(of: write).prefix(300)), String(verdict.reason.prefix(300))
         )
         (entry.outcome, entry.isAudited) = (verdict.outcome, verdict.isAudited)
-        let action = verdict.routine.count == 1 ? verdict.routine[0].rawValue : write.write.verb.rawValue
+        let action: String = verdict.action ?? write.write.verb.rawValue
         if let policy { log.add(entry, action: action, to: policy) }
         if verdict.isCounted, !write.namespace.isEmpty {
             context.verdicts?.add(

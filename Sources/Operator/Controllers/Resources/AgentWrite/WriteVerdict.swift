@@ -57,8 +57,7 @@ struct WriteVerdict: Sendable {
         case .waiting:
             let asking = summary.rules.filter { $0.decision == .requireApproval && $0.policy != RuleName.baseline }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
-            let impact = "the impact is \(summary.impact.rawValue), because \(summary.impactCause)"
-            self.init(.approvalNeeded, because: reasons.isEmpty ? impact : reasons.joined(separator: "; "))
+            self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactText : reasons.joined(separator: "; "))
             let approvers = Set(
                 result.assessment.requirements.map { $0.title(anybody: "a human with the approver role") }
             ).sorted().inWords
@@ -108,6 +107,14 @@ struct WriteVerdict: Sendable {
             change.verb == .create
             ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
         return ["Nothing limits how long these GPUs run. If you need them only for a while, \(how)"]
+    }
+
+    /// What the statistics count it as; nil without a plan. A Helm command is sent as a write to its release record, whose
+    /// verb says nothing about the objects.
+    var action: String? {
+        let verbs: [WriteVerb] = (request?.changes ?? []).filter { $0.through == nil }.compactMap(\.direct?.verb)
+        if verbs.count <= 1, routine.count == 1 { return routine[0].rawValue }
+        return (Set(verbs).count > 1 ? .update : verbs.first)?.rawValue
     }
 
     var passes: Bool { isAudited || outcome == .allowed || outcome == .approved }

@@ -65,6 +65,10 @@ struct HelmPlanTests {
             #expect(try await !stage.delete("chat", WriteStage.deployment))
             #expect(try await Self.send("DELETE", ["oldObject": deployed], on: stage).refusal != nil)
             #expect(try await stage.waitingTask().spec.writes.count == 2)
+            let key = ObjectKey(namespace: Scenario.namespace, name: VerdictRecord.name)
+            try await stage.cluster.expect(VerdictRecord.self, key, to: "count the command as a deletion") {
+                $0.status.groups.contains { $0.changes.count == 2 && $0.operation == "Delete" }
+            }
         }
     }
 

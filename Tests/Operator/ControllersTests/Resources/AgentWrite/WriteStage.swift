@@ -40,6 +40,7 @@ struct WriteStage: Sendable {
         var configuration = InterlockController.Configuration(
             trustsUnverifiedApprovals: true, staleAfter: .seconds(100_000_000), admissionGrace: .zero)
         configuration.policySettlingTime = .zero
+        configuration.recordsVerdicts = true
         return try await leases.cluster.withController(
             access: access, configuration: configuration, clock: leases.clock, now: { leases.clock.time },
             using: { try await body(WriteStage(leases: leases, controller: $0)) })
