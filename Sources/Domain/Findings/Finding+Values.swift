@@ -9,6 +9,7 @@ extension Finding {
         return name.prefix(1).uppercased() + name.dropFirst()
     }
 
+    package static let closedKindCode: String = Finding.kindNotAllowed(target: "", kind: "", through: nil).code
     package static let grantCeilingCode: String = Finding.grantCeilingExceeded(
         grant: "", resource: "", found: 0, limit: 0
     ).code

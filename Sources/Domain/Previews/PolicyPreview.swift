@@ -109,6 +109,8 @@ package struct PolicyPreview: Sendable {
     package var waiting: [Change] = []
     /// The latest first.
     package var recent: [Change] = []
+    /// Past changes that an approver denied, and that would now pass without one.
+    package var overruled: [Change] = []
     /// How many changes were judged, also those for which the policy makes no difference.
     package var judgedWaiting: Int = 0
     package var judgedRecent: Int = 0

@@ -12,10 +12,13 @@ extension GateInput {
                 ? "the agent gets a sandbox" : "it changes \(changes.count(where: \.hasChanges)) objects in one task"
         }
         let namesLoss: Bool = first.harms.contains { $0.type == .dataLost }
-        let reasons = ImpactTable.ratings(of: first).filter {
+        let reasons: [ImpactReason] = ImpactTable.ratings(of: first).filter {
             $0.impact == highest && !(namesLoss && $0.reason == .deletion)
-        }.map { first.words(for: $0.reason) }
-        let cause = "it " + reasons.withoutRepetition.inWords
+        }.map(\.reason)
+        let phrases: [String] = reasons.map(first.words).withoutRepetition
+        // That phrase has an "or", into which an "and" would run.
+        let cause: String =
+            "it " + (reasons.contains(.steepWorkload) ? phrases.joined(separator: "; it also ") : phrases.inWords)
         guard changes.count > 1 else { return cause }
         let more = NumberText.count(causing.count - 1, "other change")
         let others = causing.count > 1 ? "; the same impact applies to \(more)" : ""

@@ -12,6 +12,8 @@ package struct ReplayedChange: Sendable {
     package let namespace: String
     package let group: VerdictGroup
     package let occurrence: VerdictOccurrence
+    /// The approver who denied its task.
+    package let deniedBy: String?
     /// Nil if the group has no sample.
     package fileprivate(set) var request: ChangeRequest?
     package fileprivate(set) var outcome: Outcome = .allowed
@@ -39,6 +41,7 @@ package struct RecordReplay: Sendable {
     ) {
         self.agents = agents
         for record in records {
+            let deniers: [String: String] = record.status.deniers
             // Stored times are whole seconds, so the order of the groups decides within one.
             for group in record.status.groups.reversed() where group.sample != nil || group.omission != nil {
                 // One that cannot be decoded is reported as not evaluated.
@@ -47,8 +50,10 @@ package struct RecordReplay: Sendable {
                 var tasks: Set<String> = []
                 for occurrence in group.occurrences
                 where occurrence.task.map({ tasks.insert("\($0)/\(occurrence.name ?? "")").inserted }) ?? true {
+                    let task: String? = group.source == .task ? occurrence.name : occurrence.task
                     var change = ReplayedChange(
-                        namespace: record.metadata.namespace, group: group, occurrence: occurrence)
+                        namespace: record.metadata.namespace, group: group, occurrence: occurrence,
+                        deniedBy: task.flatMap { deniers[$0] })
                     change.request = sample?.request
                     entries.append((change, sample))
                 }
@@ -138,6 +143,19 @@ extension ReplayedChange {
             rules[index].message = group.reason ?? rules[index].message
         }
         isRecorded = true
+    }
+}
+
+extension VerdictRecordStatus {
+    /// The user who denied each task, by its name.
+    fileprivate var deniers: [String: String] {
+        var users: [String: String] = [:]
+        for occurrence in groups.filter({ $0.source == .task }).flatMap(\.occurrences) {
+            guard let name = occurrence.name, let denial = occurrence.answers.first(where: { $0.answer == .deny })
+            else { continue }
+            users[name] = denial.by
+        }
+        return users
     }
 }
 

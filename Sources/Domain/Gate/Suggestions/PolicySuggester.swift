@@ -7,29 +7,42 @@ import KubeCore
 package struct PolicySuggester {
     private typealias Concern = PolicySuggestion.Concern
 
+    /// The changes from which entries are drafted.
+    package struct Scope: Sendable {
+        private let namespace: String?
+        private let since: Timestamp
+
+        /// - Parameter namespace: nil for all.
+        package init(namespace: String? = nil, since: Timestamp = Timestamp(seconds: 0)) {
+            self.namespace = namespace
+            self.since = since
+        }
+
+        fileprivate func contains(_ change: ReplayedChange) -> Bool {
+            (namespace == nil || namespace == change.namespace) && change.occurrence.at >= since
+        }
+    }
+
     private let replay: RecordReplay
     private let context: GateContext
     private let maximumHourly: Money
-    /// The tasks that a user has denied, with that user.
-    private var rejections: [ObjectKey: String] = [:]
+    private let scope: Scope
 
-    package init(of records: [VerdictRecord], _ replay: RecordReplay, in context: GateContext, maximumHourly: Money) {
-        self.replay = replay.filter { $0.group.source != .edit && $0.group.grant == nil }
+    package init(of replay: RecordReplay, _ scope: Scope, in context: GateContext, maximumHourly: Money) {
+        // An entry applies to all that its policy matches, so a denial counts wherever and whenever it was.
+        self.replay = replay.filter {
+            $0.group.source != .edit && $0.group.grant == nil && (scope.contains($0) || $0.deniedBy != nil)
+        }
+        self.scope = scope
         self.context = context
         self.maximumHourly = maximumHourly
-        for record in records {
-            for occurrence in record.status.groups.filter({ $0.source == .task }).flatMap(\.occurrences) {
-                guard let name = occurrence.name, let denial = occurrence.answers.first(where: { $0.answer == .deny })
-                else { continue }
-                rejections[ObjectKey(namespace: record.metadata.namespace, name: name)] = denial.by
-            }
-        }
     }
 
     /// One draft for each policy whose allow list applies to a recorded change, and one for each agent that has none.
     package func suggestions(progress: (Int, Int) -> Void = { _, _ in }) -> [PolicySuggestion] {
         var homes: [String: GuardPolicy] = [:]
-        for change in replay.recorded where change.group.changes.contains(where: { !$0.kind.isOwn }) {
+        for change in replay.recorded
+        where scope.contains(change) && change.group.changes.contains(where: { !$0.kind.isOwn }) {
             let policy: GuardPolicy = home(of: change)
             let isNew: Bool = !context.policies.policies.contains { $0.name == policy.metadata.name }
             if !isNew || change.group.agent != nil { homes[policy.metadata.name] = policy }
@@ -109,7 +122,10 @@ package struct PolicySuggester {
     /// Entries without actions, which keep open what was open, so that the other changes wait instead of being denied.
     private static func opening(of spec: GuardPolicySpec, for changes: [ReplayedChange]) -> [Allowance] {
         let present = Allowances(spec)
-        let written: [TargetKind] = changes.filter(\.group.hasPassed).flatMap(\.group.changes).map(\.kind).filter {
+        let open: [ReplayedChange] = changes.filter {
+            $0.group.hasPassed || $0.group.outcome == .approvalNeeded || $0.deniedBy != nil
+        }
+        let written: [TargetKind] = open.flatMap(\.group.changes).map(\.kind).filter {
             !$0.isOwn && $0 != .grant && ProtectedKinds.reason($0) == nil && !present.openKinds.contains($0)
                 && (spec.match.kinds.isEmpty || spec.match.kinds.contains($0))
         }
@@ -130,11 +146,7 @@ package struct PolicySuggester {
         guard change.outcome != .allowed else { return nil }
         guard change.outcome == .approvalNeeded, let need = change.need else { return Self.verdict(on: change) }
         if let concern = need.concern { return concern }
-        if let user = (change.group.source == .task ? change.occurrence.name : change.occurrence.task).flatMap({
-            rejections[ObjectKey(namespace: change.namespace, name: $0)]
-        }) {
-            return Concern(.rejected, "was denied by \(user)")
-        }
+        if let user = change.deniedBy { return Concern(.rejected, "was denied by \(user)") }
         if change.rules.contains(where: { $0.kind != .highImpact }) { return Self.verdict(on: change) }
         return draft.excess(of: need).map { Concern(.large, $0) }
     }

@@ -59,6 +59,10 @@ package struct PolicySuggestion: Sendable {
     package internal(set) var approvalsBefore: Int = 0
     package internal(set) var approvalsAfter: Int = 0
 
+    package func mayApply(in namespace: String) -> Bool {
+        policy.spec.match.namespaceAnswer(namespace, labels: nil) != .no
+    }
+
     /// The spec of the policy with the lines.
     package var spec: GuardPolicySpec {
         var spec: GuardPolicySpec = policy.spec

@@ -65,7 +65,8 @@ package struct WriteOverview: Sendable {
                 "\(all.count(.denied, isAudited: true).groupedText) would have been denied",
             ]
         }
-        let stopped = [(WriteOutcome.approvalNeeded, "blocked pending approval"), (.denied, "denied")].compactMap {
+        let stopped = [(WriteOutcome.approvalNeeded, "blocked for lack of an approval"), (.denied, "denied")].compactMap
+        {
             outcome, word -> String? in
             let count = all.count(outcome, isAudited: false)
             return count == 0 ? nil : "\(NumberText.count(count, "attempt was", plural: "attempts were")) \(word)"

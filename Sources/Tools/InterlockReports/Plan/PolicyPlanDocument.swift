@@ -35,6 +35,7 @@ package enum PolicyPlanDocument {
         document["budgets"] = .array(preview.budgets.map(PlanDocument.entry))
         document["waiting"] = .array(preview.waiting.map(json))
         document["recent"] = .array(preview.recent.map(json))
+        document["overruled"] = .array(preview.overruled.map(json))
         document["notJudged"] = .array(preview.gaps.map { object($0.kind, $0.key, ["message": .string($0.reason)]) })
         document["actions"] = .array(
             preview.actions.map { action in

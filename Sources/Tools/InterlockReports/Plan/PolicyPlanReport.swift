@@ -33,6 +33,7 @@ package struct PolicyPlanReport {
             + section(
                 "Changes in the last \(Age.text(preview.plannedAt - preview.since))", preview.recent.map(past),
                 otherwise: pastSummary, note: pastSummary)
+            + section("Denied by an approver, but allowed under this policy", preview.overruled.map(past))
             + section("Automatic actions", actions, otherwise: "none")
             + section("Not evaluated", gaps)
             + [""]
@@ -83,7 +84,7 @@ package struct PolicyPlanReport {
             preview.missing.isEmpty ? nil : "the record is incomplete",
         ]
         let text: String = parts.compactMap(\.self).joined(separator: "; ")
-        return text.isEmpty ? "none are recorded that this policy matches" : text
+        return text.isEmpty ? "the record has no write and no admitted change that this policy matches" : text
     }
 
     /// All that are due, and some of each other kind.

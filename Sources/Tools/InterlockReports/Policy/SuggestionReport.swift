@@ -74,6 +74,9 @@ package struct SuggestionReport {
     private var entries: [String] {
         suggestion.lines.flatMap { line -> [String] in
             var note: String = "Saves \(NumberText.count(line.saved, "approval"))."
+            if line.saved == 0 {
+                note = "Saves no approval, because each of its commands also needs one for another change."
+            }
             if line.entry.actions.isEmpty { note = "Other changes to these require approval, instead of being denied." }
             if !Self.codeRunning.isDisjoint(with: line.entry.actions) {
                 note += " The agent can then run its own code with whatever these workloads can reach."

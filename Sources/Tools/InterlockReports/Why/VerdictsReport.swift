@@ -27,7 +27,8 @@ package enum VerdictsReport {
         lines += facts.lines("By", "\(group.user ?? "an unknown user") in \(entry.namespace)")
         lines += facts.lines("Reason", group.cause)
         lines += facts.lines("Policy", group.policy)
-        lines += facts.lines("Actions", group.changes.flatMap(\.actions).map(\.rawValue).joined(separator: ", "))
+        lines += facts.lines(
+            "Actions", group.changes.flatMap(\.actions).withoutRepetition.map(\.rawValue).joined(separator: ", "))
         lines += facts.lines("Fields", Array(group.changes.flatMap(\.paths).prefix(VerdictGroup.maximumPaths)))
         lines += facts.lines("Decided", answers.isEmpty ? nil : "by \(answers.map(\.by).inWords)")
         guard let task = group.occurrences.last.flatMap(group.task) else { return lines }

@@ -55,10 +55,11 @@ struct AuditWorld {
             .map(\.outcome)
     }
 
-    func suggestion(maximumHourly: Int64 = 50) throws -> PolicySuggestion? {
-        let records = try records()
-        return PolicySuggester(
-            of: records, RecordReplay(of: records) { _, _ in nil }, in: world.context,
+    func suggestion(
+        _ scope: PolicySuggester.Scope = .init(), besides others: [VerdictRecord] = [], maximumHourly: Int64 = 50
+    ) throws -> PolicySuggestion? {
+        PolicySuggester(
+            of: RecordReplay(of: try records() + others) { _, _ in nil }, scope, in: world.context,
             maximumHourly: Money(maximumHourly)
         ).suggestions().first
     }

@@ -83,6 +83,41 @@ struct PolicySuggestionTests {
         #expect(try audit.suggestion()?.lines.map(\.entry.upTo?.pods) == [3])
     }
 
+    @Test(
+        "a denial in another namespace or before the period limits a draft, and other changes there do not widen it",
+        arguments: ["shop", "other"])
+    func deniedElsewhere(namespace: String) throws {
+        var earlier = try AuditWorld()
+        var denial = RecordedAnswer()
+        denial.answer = .deny
+        earlier.make(WriteWorld.restart())
+        earlier.make(WriteWorld.scale(from: 1, to: 4)) { group, _ in
+            (group.source, group.outcome, group.isAudited) = (.task, .denied, false)
+            group.occurrences[0].answers = [denial]
+        }
+        var records = try earlier.records()
+        records[0].metadata.namespace = namespace
+        var audit = try AuditWorld()
+        audit.make(WriteWorld.scale(from: 1, to: 4), after: .seconds(7_200))
+        let scope: PolicySuggester.Scope =
+            namespace == "shop" ? .init(since: audit.world.now + .seconds(-60)) : .init(namespace: "shop")
+        #expect(try audit.suggestion(scope)?.lines.count == 1)
+        let draft = try #require(try audit.suggestion(scope, besides: records))
+        #expect(draft.lines.isEmpty && draft.remainders.first?.concern.kind == .rejected)
+    }
+
+    @Test("a new policy opens the kinds whose changes only waited under the deleted one")
+    func waitingKinds() throws {
+        var audit = try AuditWorld()
+        audit.make(WriteWorld.restart(), task: "restart")
+        let replay = RecordReplay(of: try audit.records()) { _, _ in nil }
+        let draft = PolicySuggester(
+            of: replay, .init(), in: try WriteWorld(policies: [:]).context, maximumHourly: .zero
+        )
+        .suggestion(for: GuardPolicy(metadata: ObjectMeta(name: "new"), spec: GuardPolicySpec()))
+        #expect(draft.lines.map(\.entry.actions) == [[], [.restart]])
+    }
+
     @Test("only the action whose ceiling was exceeded gets an entry")
     func exceeded() throws {
         var audit = try AuditWorld("allow: [{actions: [Reconfigure]}, {actions: [Scale], upTo: {pods: 3}}]")

@@ -70,7 +70,7 @@ extension DirectWriteTests {
         }
     }
 
-    @Test("history shows a decision once, also after its task is deleted")
+    @Test("after its task is deleted, history shows a denial once, and a preview says if a policy would overrule it")
     func recordedDecision() async throws {
         try await GuardedShop.run { shop, _ in
             #expect(try await shop.scale("chat", to: 4) != nil)
@@ -85,6 +85,13 @@ extension DirectWriteTests {
             _ = try await shop.admin.client.delete(AgentTask.kind, namespace: "shop", name: task.metadata.name)
             #expect(try await decisions() == ["alice", "Denied", "seen"])
             #expect(try await shop.interlock("why", "deployment", "chat", as: "alice").code == 3)
+
+            let wide =
+                "{apiVersion: interlock.dev/v1alpha1, kind: GuardPolicy, metadata: {name: shop-helper}, spec: {match: {namespaces: [shop]}, allow: [{actions: [Scale], upTo: {gpus: 64}}]}}"
+            let plan = try JSONValue(
+                parsing: try await shop.interlock("plan", "-f", "-", "-o", "json", as: "admin", input: "---\n" + wide)
+                    .output)
+            #expect(plan[0]?["overruled"]?.arrayValue?.map { $0["name"] } == ["chat"])
         }
     }
 }

@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import JSON
@@ -76,10 +77,12 @@ extension ControllerContext {
         }
         let request: ChangeRequest = cluster.planner(in: task.metadata.namespace).request(
             for: .object(uid: ""), by: Planner.Requester(user: user), changes: changes)
-        let isClosed: Bool = verdict.rules.contains { $0.kind == .closedTarget }
+        let isClosed: Bool = verdict.rules.contains { $0.code == Finding.closedKindCode }
         let cause: String = "the task was denied without a plan, because no enforced policy opened its targets"
         group.describe(request, replay: isClosed ? .impossible(because: cause) : .needless, under: cluster.policySetNow)
 
+        // Targets are checked only after the requester is known to be this agent.
+        if isClosed { group.agent = task.spec.agent }
         verdicts.add(group, in: task.metadata.namespace)
     }
 }

@@ -23,7 +23,7 @@ struct WhyCommand: AsyncParsableCommand {
               interlock why restore-checkout-latency --journal ./journal   # even after it was deleted
 
             Exit codes: 2 if the object is pending approval, 3 if it is denied or outdated, otherwise 4 if the journal is \
-            damaged, or 0.
+            damaged, or 0. A deleted task has exit code 1, unless you specify the journal.
             """)
 
     @Argument(
@@ -108,7 +108,8 @@ struct WhyCommand: AsyncParsableCommand {
         guard !entries.isEmpty else { return }
         output.terminal.lines(
             ["AgentTask \(printable(name)) was deleted. The record has these verdicts on it:", ""]
-                + VerdictsReport.lines(of: entries, at: .systemNow(), on: output.terminal) + [""])
+                + VerdictsReport.lines(of: entries, at: .systemNow(), on: output.terminal))
+        throw CommandExit(code: .error, message: nil)
     }
 
     /// What the journal knows about an object that is gone.

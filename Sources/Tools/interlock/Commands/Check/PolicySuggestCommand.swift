@@ -52,18 +52,18 @@ struct PolicySuggestCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             defer { errors.clearProgress() }
             errors.progress("Reading the record of verdicts…")
-            let verdicts: RecordedVerdicts = try await session.verdicts(in: [namespace ?? ""], since: since.time)
-            if let gap = verdicts.unreadable.first {
-                let advice: String = namespace == nil ? "; if you have a role in one namespace, specify it with -n" : ""
-                throw CommandExit.error("cannot read the record of verdicts: \(gap.reason)\(advice)")
-            }
+            let (whole, limit) = try await Self.verdicts(of: session, orOnlyIn: namespace)
+            let verdicts = RecordedVerdicts(
+                whole.records.filter { namespace == nil || $0.metadata.namespace == namespace },
+                policies: whole.policies, in: [namespace ?? ""], since: since.time)
             let named: GuardPolicy? = try name.map { try Self.policy(named: $0, among: verdicts.policies) }
             var suggestions: [PolicySuggestion] = try await PlanPreviewer.run(
                 client: session.client, requester: .caller(try await session.caller().user),
-                namespace: try await session.namespaceOfController(), within: namespace
+                namespace: try await session.namespaceOfController(), within: limit
             ) { previewer in
                 if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
-                return previewer.suggestions(for: named, from: verdicts.records, maximumHourly: ceiling) {
+                let scope = PolicySuggester.Scope(namespace: namespace, since: since.time)
+                return previewer.suggestions(for: named, from: whole.records, scope, maximumHourly: ceiling) {
                     errors.progress("Evaluating change \($0 + 1) of \($1)…")
                 }
             }
@@ -72,8 +72,41 @@ struct PolicySuggestCommand: AsyncParsableCommand {
                 suggestions[index].policy.metadata = stored?.metadata ?? draft.policy.metadata
             }
             errors.clearProgress()
-            show(suggestions, gaps: verdicts.gaps.map(\.reason))
+            show(suggestions, gaps: Self.gaps(of: suggestions, in: verdicts, readOnlyIn: limit))
         }
+    }
+
+    /// The records of all namespaces, because a denial in any of them limits a draft.
+    ///
+    /// - Returns: as `limit`, the namespace if the user can read only its record.
+    private static func verdicts(of session: ClusterSession, orOnlyIn namespace: String?) async throws -> (
+        RecordedVerdicts, limit: String?
+    ) {
+        let all: RecordedVerdicts = try await session.verdicts(in: [""], since: Timestamp(seconds: 0))
+        guard let gap = all.unreadable.first else { return (all, nil) }
+        guard let namespace else {
+            throw CommandExit.error(
+                "cannot read the record of verdicts: \(gap.reason); if you have a role in one namespace, specify it with -n"
+            )
+        }
+        let own: RecordedVerdicts = try await session.verdicts(in: [namespace], since: Timestamp(seconds: 0))
+        if let gap = own.unreadable.first {
+            throw CommandExit.error("cannot read the record of verdicts: \(gap.reason)")
+        }
+        return (own, namespace)
+    }
+
+    private static func gaps(of drafts: [PolicySuggestion], in verdicts: RecordedVerdicts, readOnlyIn limit: String?)
+        -> [String]
+    {
+        let known: [String] = verdicts.gaps.filter { gap in
+            drafts.isEmpty || drafts.contains { $0.mayApply(in: gap.namespace) }
+        }.map(\.reason)
+        guard let limit else { return known }
+        return known
+            + drafts.filter { $0.policy.spec.match.namespaces != [limit] }.map {
+                "GuardPolicy \($0.policy.metadata.name) also matches other namespaces, whose records were not read, so the draft may allow what an approver denied there; run the command with the ClusterRole interlock-viewer for the cluster"
+            }
     }
 
     private static func policy(named name: String, among policies: [GuardPolicy]) throws -> GuardPolicy {

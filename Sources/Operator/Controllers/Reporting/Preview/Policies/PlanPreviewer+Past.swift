@@ -9,10 +9,11 @@ extension PlanPreviewer {
     ///
     /// - Parameter policy: nil for every policy that applies to one of them.
     package func suggestions(
-        for policy: GuardPolicy?, from records: [VerdictRecord], maximumHourly: Money, progress: (Int, Int) -> Void
+        for policy: GuardPolicy?, from records: [VerdictRecord], _ scope: PolicySuggester.Scope, maximumHourly: Money,
+        progress: (Int, Int) -> Void
     ) -> [PolicySuggestion] {
         let suggester = PolicySuggester(
-            of: records, replay(of: records), in: admission.lock.assumed.gateContext(for: "", at: context.now()),
+            of: replay(of: records), scope, in: admission.lock.assumed.gateContext(for: "", at: context.now()),
             maximumHourly: maximumHourly)
         return policy.map { [suggester.suggestion(for: $0, progress: progress)] }
             ?? suggester.suggestions(progress: progress)
@@ -28,6 +29,15 @@ extension PlanPreviewer {
     ) {
         // What the installed version allows can be stopped by leaving it out of the new one.
         let versions: [CompiledPolicy] = [policy, context.cluster.compiledPolicy(policy.name)].compactMap(\.self)
+        preview.overruled = changes.reversed().compactMap { change in
+            guard let user = change.deniedBy, change.outcome == .allowed, policy.mayBeAbout(change.outline(in: gate))
+            else { return nil }
+            return PolicyPreview.Change(
+                kind: change.group.kindName,
+                key: ObjectKey(namespace: change.namespace, name: change.occurrence.name ?? ""),
+                effect: "\(change.group.narrowed { $0 == change.occurrence }.summary), denied by \(user)",
+                outcome: .admitted, rules: [], at: change.occurrence.at)
+        }
         var places: [[String]: Int] = [:]
         // A task that was not admitted is among the pending changes, or never happened.
         for change in changes.reversed()
