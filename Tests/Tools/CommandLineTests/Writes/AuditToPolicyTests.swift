@@ -45,7 +45,7 @@ extension DirectWriteTests {
         try await GuardedShop.run(policy: ["enforcement": "Audit"]) { shop, _ in
             let target: JSONValue = ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"]
             let spec: JSONValue = [
-                "agent": "helper", "objective": "grow",
+                "agent": "helper", "objective": "grow", "justification": "load",
                 "changes": [["name": "web", "target": target, "spec": ["replicas": 4]]],
             ]
             _ = try await shop.agent.client.create(
