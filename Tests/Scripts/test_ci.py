@@ -53,6 +53,14 @@ class Stages(ProjectTest):
         status, lines = self.shell(".ci/run")
         self.assertEqual((status, lines[-2]), (1, "failed: make verify"))
 
+    def test_a_late_run_skips_only_the_second_contract_suite_and_says_so(self):
+        self.shell(".ci/run")
+        whole = set(self.calls())
+        self.write("calls", "")
+        _, lines = self.shell(".ci/run", CI_REPEAT_MINUTES="0")
+        self.assertEqual(whole - set(self.calls()), {"contract newest"})
+        self.assertRegex(lines[-2], "^skipped: the contract suite on Kubernetes 1.36")
+
     def test_an_unknown_part_is_an_error(self):
         status, lines = self.shell(".ci/run tests")
         self.assertEqual(status, 2)
