@@ -48,10 +48,11 @@ class Stages(ProjectTest):
         self.assertEqual(self.shell(".ci/run")[0], 0)
         self.assertEqual((self.project / "before-tests").read_text(), "servers 1.34.3\ne2e 1.30.3\n")
 
-    def test_a_failed_linter_fails_the_run(self) -> None:
-        self.stand_in("make", "[ $1 != verify ]")
+    def test_no_test_runs_after_a_failed_linter(self) -> None:
+        self.stand_in("make", 'echo "make $*" >>calls; [ $1 != verify ]')
         status, lines = self.shell(".ci/run")
-        self.assertEqual((status, lines[-2]), (1, "failed: make verify"))
+        self.assertEqual((status, lines[-3]), (1, "failed: make verify"))
+        self.assertNotIn("make test", self.calls())
 
     def test_a_late_run_skips_only_the_second_contract_suite_and_says_so(self):
         self.shell(".ci/run")
