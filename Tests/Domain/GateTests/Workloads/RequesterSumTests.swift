@@ -34,6 +34,29 @@ struct RequesterSumTests {
         for free in [later, shrunk, approved] { #expect(free.assess(job).verdict.decision == .allow) }
     }
 
+    @Test(
+        "an increase counts in full while its workload cannot be read, and ends when the workload is known to be gone",
+        arguments: [WorkloadWorld.deployment, WorkloadWorld.autoscaler])
+    func unread(kind: TargetKind) {
+        var world = World(askingAbove: 50)
+        world.admit(World.scale(from: 1, to: 3, pod: [:]))
+        let scaled = World.scale(from: 3, to: 3, pod: [:])
+        world.add(existing: scaled)
+        world.follow(scaled)
+        #expect(world.list.entries.map(\.isObserved) == [true])
+        let job = World.job(gpus: 2)
+        #expect(world.assess(job).ruleNames == ["guard/people"])
+
+        world.existing = ClusterWorkloads()
+        world.existing.set([UnreadWorkloads(kind, in: "", because: "they have not been read yet")])
+        let afterRestart = world.assess(job)
+        #expect(afterRestart.ruleNames == ["guard/people"])
+        #expect(afterRestart.plan.changes.first?.sum?.hasPrefix("+72.00 USD per hour") == true)
+
+        world.existing = ClusterWorkloads()
+        #expect(world.assess(job).verdict.decision == .allow)
+    }
+
     @Test("more increases than the ledger keeps are merged, and none is forgotten")
     func bounded() {
         var world = World(askingAbove: 100_000)

@@ -81,7 +81,7 @@ extension DecodedChange {
 }
 
 extension History.Step {
-    /// The part that its target still costs.
+    /// The part that its target still costs, or all of it if that is unknown.
     ///
     /// - Parameter change: the request's change of the same target, if there is one.
     fileprivate func rest(before change: DecodedChange?, in context: GateContext) -> Money {
@@ -93,8 +93,10 @@ extension History.Step {
             // The request's own pool may be reserved for it already.
             if let change, change.hasChanges { present = change.hourlyBefore(at: context.prices) }
         } else {
-            present =
+            let known: (least: Money, most: Money)? =
                 change?.hourlyBefore(at: context.prices) ?? context.presentHourly(of: kind, named: name, in: namespace)
+            guard let known else { return hourly }
+            present = known
         }
         return min(hourly, max(present.most - hourlyBefore, present.least - minHourlyBefore))
     }
