@@ -24,6 +24,8 @@ extension DevCluster {
         public var isReadyAtStart: Bool
         public var limits: HTTPServer.Limits
         public var clock: @Sendable () -> Timestamp
+        /// False only for tests in the same process. kubectl sends no token without TLS.
+        package var usesTLS: Bool = true
 
         public init(
             dataDirectory: String? = nil, port: Int = 0, accounts: [Account] = Account.standard,

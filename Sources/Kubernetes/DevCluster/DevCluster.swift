@@ -70,8 +70,9 @@ public final class DevCluster: Sendable {
             watchBufferBytes: configuration.watchBufferBytes, inFlight: InFlightLimit(configuration.inFlight),
             isReady: configuration.isReadyAtStart, clock: clock)
         let (server, address) = try await listen(identity, home, api)
+        let scheme: String = configuration.usesTLS ? "https" : "http"
         let endpoint = Endpoint(
-            url: "https://127.0.0.1:\(address.port)", caPEM: identity.authority.caPEM, tokens: identity.tokens)
+            url: "\(scheme)://127.0.0.1:\(address.port)", caPEM: identity.authority.caPEM, tokens: identity.tokens)
         let ticker = Task {
             while !Task.isCancelled {
                 try? await Task.sleep(for: .milliseconds(200))
@@ -104,7 +105,8 @@ public final class DevCluster: Sendable {
         var reason = ""
         for port in ports {
             let server = HTTPServer(
-                configuration: .init(host: "127.0.0.1", port: port, tls: tls, limits: configuration.limits)
+                configuration: .init(
+                    host: "127.0.0.1", port: port, tls: configuration.usesTLS ? tls : nil, limits: configuration.limits)
             ) { request in await api.respond(to: request) }
             do {
                 return (server, try await server.start())

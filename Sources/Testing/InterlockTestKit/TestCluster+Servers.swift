@@ -5,7 +5,10 @@ import KubeClient
 extension TestCluster {
     /// A server with Interlock's kinds. Each test gets a copy, because installing them takes longer than many tests.
     private static let withDefinitions = Task {
-        let server = DevCluster()
+        // Each watch of a controller has its own connection, and their handshakes can take half of a test's time.
+        var configuration = DevCluster.Configuration()
+        configuration.usesTLS = false
+        let server = DevCluster(configuration: configuration)
         let admin = client(of: try await server.start(), as: "admin")
         try await TestCluster(admin: Connection(admin)).installDefinitions()
         await admin.shutdown()
