@@ -49,7 +49,7 @@ struct GrantTests {
     @Test("an approver turns a waiting request into a grant, which then covers other names")
     func fromApprover() async throws {
         try await Stage.run(policy: Stage.asksAlways) { stage in
-            #expect(try await stage.create(Stage.work(Stage.job, "trial-1"), Stage.job).refusal != nil)
+            #expect(try await stage.request(creating: Stage.work(Stage.job, "trial-1"), Stage.job).refusal != nil)
             try await stage.state("[for=1h gpus=2 budget=50]", on: try await stage.waitingTask())
             #expect(try await stage.create(Stage.work(Stage.job, "trial-2"), Stage.job).refusal == nil)
             #expect(try await !stage.write(Stage.replicas(3)))

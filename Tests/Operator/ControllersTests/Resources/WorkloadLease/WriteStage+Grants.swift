@@ -61,6 +61,15 @@ extension WriteStage {
         return answer
     }
 
+    /// Asks about a creation without storing the object, which would make the task for its approval outdated.
+    func request(creating object: JSONValue, _ kind: ResourceKind) async throws -> WriteAnswer {
+        let name = try #require(object[path: "metadata", "name"]?.stringValue)
+        var defaulted = try await cluster.access.apply(
+            reference(name, kind), object, as: "kubectl", mode: ApplyMode(isDryRun: true))
+        defaulted["metadata"]?["resourceVersion"] = nil
+        return try await ask("CREATE", about: name, kind, ["object": defaulted])
+    }
+
     /// - Returns: whether the agent may delete it.
     @discardableResult
     func delete(_ name: String, _ kind: ResourceKind) async throws -> Bool {
