@@ -28,7 +28,13 @@ enum UnderstoodFields {
         var known: [HarmlessField] = configurable[kind] ?? []
         if let place = podPlaces[kind], kind != .pod, kind != .job { known += podSettings.map { $0.below(place) } }
         let unknown = Set(known.unlisted(among: fields))
-        return fields.filter { !unknown.contains($0.path) || isPodMetadata($0, of: kind) }
+        return fields.filter { (!unknown.contains($0.path) && !causesDeletions($0)) || isPodMetadata($0, of: kind) }
+    }
+
+    /// Whether Kubernetes deletes Jobs or earlier revisions because of this setting.
+    private static func causesDeletions(_ field: FieldDifference) -> Bool {
+        if field.path == "/spec/concurrencyPolicy" { return field.to == "Replace" }
+        return field.path.hasSuffix("HistoryLimit") && field.to?.integerValue ?? .max < field.from?.integerValue ?? .max
     }
 
     /// The labels and annotations of an existing object that `Label` covers.

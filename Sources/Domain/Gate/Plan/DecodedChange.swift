@@ -79,6 +79,12 @@ final class DecodedChange: @unchecked Sendable {
         workload = workloads.changes[place]
         // An autoscaler's minimum raises a workload without changing any of its fields.
         if workload?.raises == true || change.state.lease?.start == .renewed { hasChanges = true }
+        // A lower minimum changes no field either, but a StatefulSet can delete the volumes of the pods that it loses.
+        if change.kind == .statefulSet, change.through != nil,
+            change.state.minReplicasAfter ?? .max < change.state.minReplicasBefore ?? 0
+        {
+            hasChanges = true
+        }
         if change.kind == .grant { grant = workloads.grant }
         if change.operation == .run, let workload {
             job = JobEstimate(

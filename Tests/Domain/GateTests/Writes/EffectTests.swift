@@ -83,6 +83,57 @@ struct EffectTests {
             .destructive)
     }
 
+    @Test(
+        "an autoscaler whose minimum falls names the volumes that it can delete, even if its maximum changes nothing",
+        arguments: [nil, 3] as [Int?])
+    func autoscaledClaims(earlierMinimum: Int?) throws {
+        let world = try World(policies: ["shop": "allow: [{actions: [Create, Scale]}]"])
+        func scaler(_ least: Int) -> JSONValue {
+            let target: JSONValue = ["apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web"]
+            return World.object(
+                "HorizontalPodAutoscaler", in: "autoscaling/v2",
+                ["spec": ["minReplicas": least.json, "maxReplicas": 3, "scaleTargetRef": target]])
+        }
+        func assess(whenScaled: JSONValue) -> Assessment {
+            let live = Self.set(
+                3,
+                [
+                    "volumeClaimTemplates": [["metadata": ["name": "data"]]],
+                    "persistentVolumeClaimRetentionPolicy": ["whenScaled": whenScaled],
+                ])
+            var request = world.request(ObjectWrite(from: earlierMinimum.map(scaler), to: scaler(1)))
+            let change = request.changes[0]
+            request.changes += ActedTarget.all(of: change, .builtIn).map { $0.change(by: change, live: live) }
+            return Gate.assess(request, in: world.context)
+        }
+        #expect(assess(whenScaled: "Retain").verdict.decision == .allow)
+        let deleting = assess(whenScaled: "Delete")
+        #expect(deleting.verdict.decision == .requireApproval && deleting.plan.impact == .destructive)
+        #expect(
+            deleting.plan.changes.flatMap(\.effects).map(\.text) == ["can delete the volumes data-web-1 and data-web-2"]
+        )
+    }
+
+    @Test(
+        "Reconfigure covers no setting that makes Kubernetes delete Jobs or revisions",
+        arguments: [
+            ("CronJob", "successfulJobsHistoryLimit", 3, 0), ("CronJob", "failedJobsHistoryLimit", 1, 0),
+            ("CronJob", "concurrencyPolicy", "Forbid", "Replace"), ("Deployment", "revisionHistoryLimit", 10, 0),
+        ] as [(String, String, JSONValue, JSONValue)])
+    func deletingSettings(kind: String, field: String, keeping: JSONValue, deleting: JSONValue) throws {
+        let world = try World(policies: ["shop": "allow: [{actions: [Reconfigure]}]"])
+        func object(_ value: JSONValue) -> JSONValue {
+            let template: JSONValue = ["template": ["spec": ["containers": [["name": "web", "image": "web:1"]]]]]
+            let rest: JSONValue =
+                kind == "CronJob" ? ["schedule": "0 1 * * *", "jobTemplate": ["spec": template]] : template
+            return World.object(
+                kind, in: kind == "CronJob" ? "batch/v1" : "apps/v1",
+                ["spec": rest.merging(patch: .object([field: value]))])
+        }
+        #expect(world.decide(ObjectWrite(from: object(keeping), to: object(deleting))) == .requireApproval)
+        #expect(world.decide(ObjectWrite(from: object(deleting), to: object(keeping))) == .allow)
+    }
+
     @Test("a pod may be deleted within its disruption budget, and not as the last one")
     func pods() throws {
         let (pods, write) = (["a", "b", "c"].map { Self.pod($0) }, ObjectWrite(deleting: Self.pod("a")))
