@@ -29,6 +29,8 @@ package struct FindingSentence: Sendable {
         case .ruleBroken(let target, let cause):
             "rule \(bound) could not be evaluated for \(target): \(cause); correct the rule, and use has() for fields that may be missing"
         case .ruleUnproven(let target, let cause): "\(target) cannot be checked against rule \(bound): \(cause)"
+        case .approvalRequired(let approvers, "true", nil, _, let machine):
+            "\(policy) requires \(approvers) for every change that it matches" + with(machine)
         case .approvalRequired(let approvers, let condition, let cause, let isBroken, let machine):
             "\(policy) requires \(approvers), because "
                 + (cause.map { Self.unanswered(because: $0, isBroken: isBroken) } ?? condition) + with(machine)

@@ -29,6 +29,8 @@ struct FindingTests {
         .approvalRequired(
             approvers: "2 approvals from group finance", condition: "the cost rises", cause: nil, isBroken: false,
             machine: nil),
+        .approvalRequired(
+            approvers: "the approval of group on-call", condition: "true", cause: nil, isBroken: false, machine: nil),
         .highImpact(impact: .high),
         .leaseRenewedTooLong(since: time, limit: .hours(6), policy: "limits"),
         .nameDenied(name: "nvidia-a100", alias: "a100", target: "GPUNodePool h100", isWarmPool: true),

@@ -35,21 +35,30 @@ extension GateInput {
             change.workload?.isSteep(after: change.earlierPods) != true
         else { return nil }
         let missing: [AllowedAction.Found] = change.missingActions
-        let paths = Set(missing.flatMap(\.fields).map(\.path))
         // The arguments of a command can be secret, so no line can be offered for it.
         guard !missing.isEmpty, !missing.contains(where: { $0.action == .exec }),
-            change.unlisted.allSatisfy(paths.contains)
+            change.fieldsWithoutAction.isEmpty
         else { return nil }
         var entry: String = "actions: [\(missing.map(\.action.rawValue).joined(separator: ", "))]"
         entry += ", kinds: [\(change.change.kind.rawValue)]"
         for (action, fields) in missing { entry += Self.settings(for: action, fields) }
-        if missing.contains(where: { $0.action == .create }),
-            let ceilings = change.ownSize(context.policies.workloadKinds)
-        {
-            entry += ", upTo: {\(ceilings)}"
+        let kinds: WorkloadKinds = context.policies.workloadKinds
+        if missing.contains(where: { [.create, .scale].contains($0.action) }), kinds.mayRunPods(change.change.kind) {
+            // Without ceilings, the entry would allow workloads of any size.
+            guard let size = LeasedSize(of: change, kinds) else { return nil }
+            entry += ", upTo: {\(ceilings(for: size))}"
         }
         let policy: String? = context.policies.placeForAllowance(of: change.change.kind, for: request)
         return FindingSentence.advice(toAllow: entry, in: policy)
+    }
+
+    /// The ceilings that just admit a workload of this size.
+    private func ceilings(for size: LeasedSize) -> String {
+        func whole(_ amount: Double) -> String { max(1, amount.rounded(.up)).factorText }
+        let hourly: String = size.gpus > 0 ? "hourly: \"\(whole(estimate.hourlyDelta.approximate))\", " : ""
+        return hourly
+            + "gpus: \(size.gpus), pods: \(max(1, size.pods)), cpus: \"\(whole(Double(size.milliCPUs) / 1_000))\", "
+            + "memory: \(whole(Double(size.memoryMiB) / 1_024))Gi"
     }
 
     /// What the entry needs besides its action, where the defaults would not admit these fields.
@@ -78,6 +87,12 @@ extension DecodedChange {
         // A cleanup comes last, and is the narrower of the two actions for a deletion.
         change.operation == .delete
             ? actions.suffix(1) : actions.filter { $0.fields.contains { unlisted.contains($0.path) } }
+    }
+
+    /// The paths of the fields that need an approval whichever actions a policy lists.
+    var fieldsWithoutAction: [String] {
+        let paths = Set(missingActions.flatMap(\.fields).map(\.path))
+        return unlisted.filter { !paths.contains($0) }
     }
 }
 

@@ -54,16 +54,6 @@ extension AllowanceBounds {
     }
 }
 
-extension DecodedChange {
-    /// The ceilings that just admit the workload after the change; nil if it has no pods, or any number of them.
-    func ownSize(_ kinds: WorkloadKinds) -> String? {
-        let size = Footprint(kinds.shapes(of: change, withAllRequests: true).after, workload?.most.after)
-        guard size.pods > 0, size.pods.isFinite, !size.isUnlimited else { return nil }
-        func whole(_ amount: Double) -> String { max(1, amount.rounded(.up)).factorText }
-        return "pods: \(whole(size.pods)), cpus: \"\(whole(size.cpus))\", memory: \(whole(size.memoryGiB))Gi"
-    }
-}
-
 extension LeasedSize {
     /// After a change; nil if the workload can have any number of pods or GPUs.
     init?(of decoded: DecodedChange, _ kinds: WorkloadKinds) {

@@ -12,7 +12,7 @@ extension PolicyBound {
         },
         PolicyBound(budget: "maxHourly", \.maxHourly, kind: .hourlyBudget) { limit, budget in
             limited(
-                limit, "a cost above \(limit.text) \(budget.currency) per hour for \(budget.division.pools)",
+                limit, "a cost above \(limit.text) \(budget.currency) per hour for \(budget.division.title)",
                 per: budget.division,
                 overrun: { rateOverrun(limit, budget, $0) }
             ) { rateFindings(limit, budget, $0) }
@@ -29,7 +29,7 @@ extension PolicyBound {
         let window = "calendar \(kind.rawValue.lowercased()) (\(zone))"
         let charge = budget.chargesRunning ? ", counting the nodes that are running in autoscaled pools" : ""
         return limited(
-            limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.division.pools)\(charge)",
+            limit, "a cost above \(limit.text) \(budget.currency) per \(window) for \(budget.division.title)\(charge)",
             per: budget.division,
             findings: { total in
                 WindowCheck(kind, limit: limit, of: total).map { windowFindings($0, budget, total) } ?? []

@@ -29,21 +29,21 @@ extension PolicyBound {
                     "\(largest.amount) \(count.unit) are committed\(place), which exceeds the limit of \(limit) set by spec.bounds.\(name)"
             }
             return BoundLimit(
-                denies: ["more than \(limit) \(count.unit) in \(scope.pools)"],
+                denies: ["more than \(limit) \(count.unit) in \(scope.title)"],
                 problems: problems(of: limit, atLeast: 0), checks: [.total(check)])
         }
     }
 }
 
 extension BudgetDivision {
-    /// The pools that are added up, for display.
-    var pools: String {
+    /// What is added up, for display.
+    var title: String {
         switch self {
-        case .policy: "all matching pools"
-        case .team: "all pools of one team"
-        case .namespace: "all pools of one namespace"
-        case .agent: "all pools of one agent"
-        case .task: "all pools of one task"
+        case .policy: "all matching pools and workloads"
+        case .team: "the pools and workloads of one team"
+        case .namespace: "the pools and workloads of one namespace"
+        case .agent: "the pools and workloads of one agent"
+        case .task: "the pools and workloads of one task"
         }
     }
 }

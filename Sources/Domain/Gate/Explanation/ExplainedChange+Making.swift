@@ -116,7 +116,9 @@ extension DecodedChange {
     }
 
     /// The fields of something new that are not known to be harmless.
-    private var risks: String { FieldTopic.list(paths: unlisted, of: change.kind).map { "; it sets \($0)" } ?? "" }
+    private var risks: String {
+        FieldTopic.list(paths: fieldsWithoutAction, of: change.kind).map { "; it sets \($0)" } ?? ""
+    }
 
     /// The changed fields, except those that the summary already mentions; empty if there are none.
     func fields(after separator: String, but said: Set<String> = []) -> String {

@@ -40,8 +40,16 @@ extension DecodedChange {
             if let action = onlyAction, action.operation != nil, action != .scale {
                 return "is the action \(action.rawValue), which no policy lists in spec.allow"
             }
-            let fields = FieldTopic.list(paths: unlisted, of: change.kind) ?? "a field"
-            return "\(change.before == nil ? "sets" : "changes") fields that are not known to be harmless: \(fields)"
+            let unknown: [String] = fieldsWithoutAction
+            let fields = FieldTopic.list(paths: unknown.isEmpty ? unlisted : unknown, of: change.kind) ?? "a field"
+            guard unknown.isEmpty, !missingActions.isEmpty else {
+                return
+                    "\(change.before == nil ? "sets" : "changes") fields that are not known to be harmless: \(fields)"
+            }
+            let names: [String] = missingActions.map(\.action.rawValue)
+            return
+                "needs the action\(names.count == 1 ? "" : "s") \(names.inWords)\(change.before == nil ? "" : " (\(fields))")"
+                + ", which no policy lists for this kind in spec.allow"
         case .unreadable: return "has content that cannot be read"
         case .unknownSize: return "sets a pool's node or GPU count to a value that is not yet known"
         case .deletion:

@@ -108,7 +108,7 @@ struct PlannedLease: Sendable, Hashable {
         ended.after = change.after?.merging(patch: ending.remainder(for: change.after) ?? [:])
         guard kinds.mayGrow(by: [ended]) else { return }
         throw WorkloadEnding.Refusal(
-            message: "the change adds GPUs in another way than by replicas, which a lease cannot take back")
+            message: "the change adds GPUs other than by adding replicas, so a lease cannot take them back")
     }
 
     /// The change as if the workload had nothing of the lease yet.

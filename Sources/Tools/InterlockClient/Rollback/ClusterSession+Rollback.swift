@@ -14,7 +14,7 @@ extension ClusterSession {
         }
         guard task.spec.lease == nil else {
             throw ClientError(
-                .conflict, "\(title) has a lease, which ends by itself; delete the task to end the lease now")
+                .conflict, "\(title) has a lease, which ends automatically; delete the task to end the lease now")
         }
         guard let admission = task.status.admission else {
             throw ClientError(

@@ -54,7 +54,7 @@ extension WhyReport {
     private func withoutAttention(_ object: GuardedObject) -> [String] {
         if let grant = object.grant {
             guard grant.stoppedAt == nil else { return [] }
-            return facts.lines("next", "the grant ends by itself; to end it now, revoke it")
+            return facts.lines("next", "the grant ends automatically; to end it now, revoke it")
                 + [facts.command("", "grant revoke \(object.argument) -m \"why\"")]
         }
         if object.state == TaskPhase.applying.rawValue, object.task?.isAppliedByRequester == true {

@@ -156,6 +156,25 @@ struct AllowanceTests {
         #expect(RoutineTests.examples.filter { world.decide($0.value) == .allow }.map(\.key) == [operation])
     }
 
+    @Test("the line in a refusal allows no more GPUs than the refused workload has", arguments: [0, 1], [true, false])
+    func adviceOnSize(gpus: Int, isNew: Bool) throws {
+        func write(gpus: Int) -> ObjectWrite {
+            guard isNew else { return World.scale(from: 3, to: 4, gpus: gpus) }
+            var container: JSONValue = ["name": "train", "image": "example.com/train:1"]
+            if gpus > 0 { container["resources"] = ["limits": ["nvidia.com/gpu": gpus.json]] }
+            let spec: JSONValue = ["activeDeadlineSeconds": 600, "template": ["spec": ["containers": [container]]]]
+            return ObjectWrite(from: nil, to: World.object("Job", in: "batch/v1", ["spec": spec]))
+        }
+        let start = "{kinds: [Deployment.apps, Job.batch]}"
+        let explanation = try World(policies: ["shop": "allow: [\(start)]"]).explain(write(gpus: gpus))
+        let line = try #require(explanation.advice?.firstMatch(of: /add (\{.*\}) to spec.allow of policy shop$/)?.1)
+        #expect(
+            explanation.cause.contains(isNew ? "action Create," : "action Scale (replicas)"), "\(explanation.cause)")
+        let world = try World(policies: ["shop": "allow: [\(start), \(line)]"])
+        #expect(world.decide(write(gpus: gpus)) == .allow, "\(line)")
+        #expect(world.decide(write(gpus: gpus + 1)) == .requireApproval, "\(line)")
+    }
+
     @Test("a denied kind and a denied service account name the policy and the line")
     func denials() throws {
         let world = try World(policies: ["shop": "allow: [{actions: [Restart]}]"])
