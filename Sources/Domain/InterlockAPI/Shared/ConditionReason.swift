@@ -72,6 +72,8 @@ package enum ConditionReason {
     package static let delivered = "Delivered"
     /// A user of the agent has permission to write objects, and the webhook would not see these writes.
     package static let writesUnchecked: String = "WritesUnchecked"
+    /// A user of the agent also belongs to a shared agent, and so cannot act as this one.
+    package static let userShared: String = "UserShared"
     /// The new revision waits for its evaluations. No session gets it yet.
     package static let evaluating = "Evaluating"
     /// A share of new sessions gets the new revision.

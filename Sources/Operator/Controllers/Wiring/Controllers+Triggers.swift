@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -167,6 +168,15 @@ extension Controllers {
             // The kinds that a policy opens decide which writes of an agent must be checked.
             let withUsers = cluster.agents.store.objects.filter { $0.document["spec"]?["users"] != nil }
             return change.changesSpec ? cluster.affected(cluster.agents, by: change) + withUsers.map(\.key) : []
+        }
+        // A shared agent takes its users away from the agents of single namespaces.
+        agents.watch(cluster.agents) { change in
+            guard change.key.namespace == cluster.signerFilesNow.namespace, Self.changesEligibility(change) else {
+                return []
+            }
+            return cluster.agents.store.objects.filter {
+                $0.key.namespace != change.key.namespace && $0.document["spec"]?["users"] != nil
+            }.map(\.key)
         }
         agents.watch(cluster.namespaces) { change in
             change.changesLabels ? cluster.agents.store.objects(in: change.key.name).map(\.key) : []

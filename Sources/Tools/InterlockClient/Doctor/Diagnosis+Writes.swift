@@ -77,8 +77,9 @@ extension Diagnosis {
     {
         var findings: [DoctorFinding] = agents.compactMap { agent in
             let conditions: [JSONValue] = agent[path: "status", "conditions"]?.arrayValue ?? []
-            let unchecked = conditions.first { $0["reason"] == .string(ConditionReason.writesUnchecked) }
-            guard let parts = unchecked?["message"]?.stringValue?.split(separator: "; ", maxSplits: 1) else {
+            let reasons: [String?] = [ConditionReason.writesUnchecked, ConditionReason.userShared]
+            let problem: JSONValue? = conditions.first { reasons.contains($0["reason"]?.stringValue) }
+            guard let parts = problem?["message"]?.stringValue?.split(separator: "; ", maxSplits: 1) else {
                 return nil
             }
             return .problem(

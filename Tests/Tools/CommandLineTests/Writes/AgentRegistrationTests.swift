@@ -42,6 +42,8 @@ struct AgentRegistrationTests {
             try await Self.apply(onboarding, to: shop)
             let key = ObjectKey(namespace: "interlock-system", name: "sre")
             try await shop.cluster.expectReason("Delivered", of: AgentConfig.self, key)
+            // The user's earlier agent can no longer be used, and says so.
+            try await shop.cluster.expectReason("UserShared", of: AgentConfig.self, shop.key("helper"))
             for namespace in ["a", "b"] { #expect(try await Self.refusal(in: namespace, shop) == nil) }
             #expect(try await shop.agent.inNamespace("b").ownAgent() == "sre")
             func edit(_ spec: JSONValue, generation: Int) async throws {
@@ -59,7 +61,7 @@ struct AgentRegistrationTests {
             (local.user, local.enforces) = ("agent-bot", true)
             try await Self.apply(local, to: shop)
             try await shop.cluster.expectReason(
-                "Delivered", of: AgentConfig.self, ObjectKey(namespace: "b", name: "sre"))
+                "UserShared", of: AgentConfig.self, ObjectKey(namespace: "b", name: "sre"))
             #expect(
                 try await Self.refusal(in: "b", shop)?.message.contains("belongs to the shared AgentConfig") == true)
             try await edit(["enabled": false], generation: 3)

@@ -16,6 +16,13 @@ struct AgentActuator: Actuator {
         _ admitted: AgentConfigSpec, of agent: AgentConfig, _ status: inout AgentConfigStatus
     ) async throws -> ReadyState {
         var ready: ReadyState = try await deliver(admitted, of: agent, &status)
+        if admitted.enabled, ready.progress == .ready,
+            let objection = admitted.users.lazy.compactMap({ context.cluster.objection(to: $0, actingAs: agent.key) })
+                .first
+        {
+            return ReadyState(
+                progress: .stalled, reason: ConditionReason.userShared, message: objection, retry: ready.retry)
+        }
         let kinds: [UncheckedWrites.OpenKind] = unchecked.kinds(of: agent, admitted)
         guard !kinds.isEmpty else { return ready }
         ready.retry = min(ready.retry ?? UncheckedWrites.interval, UncheckedWrites.interval)

@@ -106,10 +106,15 @@ struct OnboardCommand: AsyncParsableCommand {
             Terminal.writeError(
                 "Writes in a namespace of --namespace are denied until it has the labels of --selector.")
         }
+        if agent.namespaces.count > 1 || !selector.isEmpty {
+            Terminal.writeError(
+                "This shared AgentConfig replaces any that its user has in a single namespace, so include those namespaces."
+            )
+        }
         guard let group = agent.group else {
             let install: String = "install --apply --guard-writes --agent-user \(ShellText.word(user ?? ""))"
             return Terminal.writeError(
-                "Unless the user is in an agent group, run this first, and include any agent users that you already have:\n  \(Invocation.command(install))"
+                "Unless the user is in an agent group, add it to agentUsers of the chart. Without Helm, run this instead, with any agent users that you already have:\n  \(Invocation.command(install))"
             )
         }
         let install =
@@ -117,7 +122,8 @@ struct OnboardCommand: AsyncParsableCommand {
         Terminal.writeError(
             """
             Next:
-              1. Run this once per cluster, and include any agent groups that you already have:
+              1. Check that the chart has guardWrites, and \(group) in agentGroups.
+                 Without Helm, run this once per cluster, with any agent groups that you already have:
                  \(Invocation.command(install))
               2. Apply these manifests.
               3. \(Invocation.command("agent kubeconfig \(name) -n \(agent.namespaces[0])")) > \(name).kubeconfig
@@ -153,9 +159,11 @@ struct KubeconfigCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await connection.withObject(agent.address.withoutGuessing) { session, reference in
-            let (kubeconfig, expires) = try await session.kubeconfig(
-                ofAgent: reference.name, lasting: duration.duration, allowsUnguarded: unguarded)
+        let namespace: String? = try agent.address.namespace(besides: connection.namespace)
+        // A shared agent has no AgentConfig in the namespaces in which it works, so it cannot be located there.
+        try await connection.withSession { session in
+            let (kubeconfig, expires) = try await session.inNamespace(namespace ?? session.namespace).kubeconfig(
+                ofAgent: agent.name, lasting: duration.duration, allowsUnguarded: unguarded)
             print(kubeconfig.yaml(), terminator: "")
             Terminal.writeError("The token expires at \(printable(expires)).")
         }
