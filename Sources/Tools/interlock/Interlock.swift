@@ -10,12 +10,9 @@ struct Interlock: AsyncParsableCommand {
         commandName: "interlock",
         abstract: "Check changes by AI agents against policies before they reach your cluster.",
         discussion: """
-            Agents request changes with AgentTasks, and cluster admins define rules in GuardPolicies. Interlock plans \
-            and prices each change, checks it against the policies, waits for any required approvals, and then \
-            applies it.
-
-            To get started, run `interlock demo`, which needs no cluster, or `interlock scan`, which reports on your \
-            cluster's GPUs without installing anything.
+            Agents make changes with kubectl, Helm or AgentTasks, and cluster admins define rules in GuardPolicies. \
+            Interlock plans and prices each change, and then allows it, denies it or requires approval. To see that \
+            without a cluster, run `interlock demo`.
 
             \(RootHelp.path)
 
@@ -25,7 +22,7 @@ struct Interlock: AsyncParsableCommand {
         version: InterlockVersion.text,
         groupedSubcommands: [
             CommandGroup(
-                name: "Everyday",
+                name: "Approval and Status",
                 subcommands: [
                     StatusCommand.self, PendingCommand.self, WhyCommand.self, ApproveCommand.self, DenyCommand.self,
                     HistoryCommand.self, ListCommand.self, CostCommand.self, PlanCommand.self,
@@ -124,6 +121,10 @@ struct Interlock: AsyncParsableCommand {
             return "\(Invocation.command("history")) shows who approved what, and "
                 + "\(Invocation.command("journal show")) prints the audit journal"
         }
+        let parent: (any ParsableCommand.Type)? = configuration.subcommands.first {
+            $0.configuration.subcommands.contains { $0._commandName == name }
+        }
+        if path.isEmpty, let parent { return "did you mean \(parent._commandName) \(name)?" }
         let topic: String = path.isEmpty ? "--all" : path.joined(separator: " ")
         return Spelling.closest(to: name, among: names).map { "did you mean \($0)?" }
             ?? "\(Invocation.command("help \(topic)")) lists all commands"

@@ -12,7 +12,7 @@ enum RootHelp {
     static let path: String = """
         To guard an agent:
 
-          1. Install   interlock install --apply --guard-writes
+          1. Install   the Helm chart with guardWrites, or see interlock help install
           2. Onboard   interlock agent onboard NAME -n NAMESPACE
           3. Audit     interlock agent writes
           4. Suggest   interlock policy suggest

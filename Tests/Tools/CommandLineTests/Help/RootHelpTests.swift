@@ -40,5 +40,6 @@ struct RootHelpTests {
         let script: String = try await output(["completion", "bash"])
         #expect(names.filter { !script.contains("_interlock_\($0)") } == [])
         #expect(Interlock.unknownCommand(in: ["undelet"])?.hasSuffix("did you mean undelete?") == true)
+        #expect(Interlock.unknownCommand(in: ["writes"])?.hasSuffix("did you mean agent writes?") == true)
     }
 }
