@@ -15025,6 +15025,12 @@ spec:
                         - decision
                         - message
                       x-kubernetes-list-type: atomic
+                    unenforcedPolicies:
+                      description: Policies of these rules that were in Audit or Warn mode.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
                     policy:
                       description: GuardPolicy whose allow list applied at the time.
                       type: string

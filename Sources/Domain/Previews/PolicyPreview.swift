@@ -98,6 +98,7 @@ package struct PolicyPreview: Sendable {
     package var installed: Enforcement?
     package var plannedAt: Timestamp
     package var since: Timestamp
+    package var matchedNamespaces: Int?
     package var matchedPools: Int = 0
     package var matchedAgents: Int = 0
     /// What stops every change: a halt, a freeze, or an error of the policy.

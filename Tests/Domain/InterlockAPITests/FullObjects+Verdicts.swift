@@ -24,6 +24,7 @@ extension FullObjects {
             audited: true
             reason: why
             rules: [{policy: p, rule: r, decision: Deny, kind: Bound, message: m, code: NameDenied, values: {name: us}, content: \(digest)}]
+            unenforcedPolicies: [p]
             policy: p
             policiesDigest: d
             grant: g

@@ -143,6 +143,7 @@ struct PolicyPlanTests {
             #expect(audit.waiting.count == 1 && PolicyPlanDocument.exitCode(audit) == nil)
             let elsewhere = try await plan("{match: {namespaces: [web]}, halt: true}", in: session)
             #expect(elsewhere.matchedPools == 0 && elsewhere.outcome == .admitted)
+            #expect(elsewhere.matchedNamespaces == 0)
             let halted = try await plan("{halt: true}", in: session)
             #expect(halted.blocks.count == 1 && halted.waiting.map(\.outcome) == [.held])
 

@@ -44,9 +44,11 @@ extension GuardPolicySpec {
         var expressions: [String] = matchConditions.map(\.expression) + approvals.map(\.when)
         if let rules { expressions += rules.variables.map(\.expression) + rules.validations.map(\.expression) }
         func words(_ text: String) -> [Substring] { text.split { !$0.isLetter && !$0.isNumber && $0 != "_" } }
+        // What precedes a bracket, and the index if it is a plain literal.
+        let index = #/(\w+|[)\]}])\s*\[\??\s*((?:\d+|'[\w./-]*'|"[\w./-]*")(?=\s*\]))?/#
         return expressions.contains { text in
             (!words(name).isEmpty && words(text).contains(words(name)))
-                || text.contains(/[\w)\]]\[\??\s*[A-Za-z_(]/)
+                || text.matches(of: index).contains { $0.output.1 != "in" && $0.output.2 == nil }
                 || text.contains(/\.(all|exists\w*|transform\w+)\(\s*\w+\s*,\s*\w+\s*,/)
         }
     }

@@ -28,6 +28,8 @@ struct ChangeSample: Sendable {
         }
     }
 
+    mutating func relabelNamespace(_ labels: [String: String]) { request.namespaceLabels = labels }
+
     /// Whether the gate finds the same fields, actions and pods in it as in the request from which it was made.
     func isEquivalent(to whole: ChangeRequest, under policies: PolicySet) -> Bool {
         func outline(_ change: TargetChange) -> [String] {

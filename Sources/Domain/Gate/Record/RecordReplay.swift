@@ -29,14 +29,16 @@ package struct ReplayedChange: Sendable {
 
 /// Evaluates recorded changes again, in their order, so that rates and cumulative costs apply.
 ///
-/// Each target is as it was then. Prices and all other workloads are today's, and nothing has been spent.
+/// Each target is as it was then. Prices, the labels of namespaces and all other workloads are today's, and nothing has been spent.
 package struct RecordReplay: Sendable {
     private var entries: [(change: ReplayedChange, sample: ChangeSample?)] = []
     private let agents: @Sendable (_ name: String, _ namespace: String) -> RequestingAgent?
 
-    /// - Parameter agents: finds an agent as it is today.
+    /// - Parameters:
+    ///   - namespaceLabels: as they are today, because admins label a namespace for the policy that they are about to apply.
+    ///   - agents: finds an agent as it is today.
     package init(
-        of records: [VerdictRecord],
+        of records: [VerdictRecord], namespaceLabels: [String: [String: String]] = [:],
         agents: @escaping @Sendable (_ name: String, _ namespace: String) -> RequestingAgent?
     ) {
         self.agents = agents
@@ -45,7 +47,8 @@ package struct RecordReplay: Sendable {
             // Stored times are whole seconds, so the order of the groups decides within one.
             for group in record.status.groups.reversed() where group.sample != nil || group.omission != nil {
                 // One that cannot be decoded is reported as not evaluated.
-                let sample: ChangeSample? = group.sample.flatMap { try? ChangeSample(parsing: $0) }
+                var sample: ChangeSample? = group.sample.flatMap { try? ChangeSample(parsing: $0) }
+                if let labels = namespaceLabels[record.metadata.namespace] { sample?.relabelNamespace(labels) }
                 // The retries of a write that waits are one change.
                 var tasks: Set<String> = []
                 for occurrence in group.occurrences

@@ -29,9 +29,10 @@ struct SampleMask {
         change.before = before.map { mask($0, at: root, from: nil) }
         change.after = change.after.map { mask($0, at: root, from: before) }
         let isCommandOpen: Bool = ExecCommand(change).map(isOpen) ?? false
+        let program: String? = ExecCommand(change).map { String($0.summary.prefix { $0 != " " }) }
         let others: [FieldDifference] = (change.direct?.otherFields ?? []).map { field in
             if isCommandOpen, field.path.hasPrefix("/exec/command/") { return field }
-            if field.path == "/exec/command/0", field.to?.stringValue?.isPlainName == true { return field }
+            if field.path == "/exec/command/0", let program, field.to == .string(program) { return field }
             let path: [String] = FieldPath(field.path).steps
             return FieldDifference(
                 path: field.path, from: field.from.map { mask($0, at: path, from: nil) },

@@ -24,9 +24,10 @@ extension VerdictGroup {
         agent = request.agent?.name
         summary = Self.short(summary)
         reason = reason.flatMap { $0.isEmpty ? nil : Self.short($0) }
-        changes = masked.request.changes.prefix(RequestedWrite.maximumInTask).filter { $0.through == nil }.map {
-            RecordedChange($0, under: policies)
-        }
+        // The target of an autoscaler is listed only if it can lose something.
+        changes = masked.request.changes.prefix(RequestedWrite.maximumInTask)
+            .filter { $0.through == nil || $0.state.knownEffects?.found.isEmpty == false }
+            .map { RecordedChange($0, under: policies) }
         rules = rules.filter { $0.decision >= .requireApproval }.prefix(8).map { rule in
             var rule: RuleVerdict = rule
             rule.message = Self.short(rule.message)
@@ -34,6 +35,8 @@ extension VerdictGroup {
             rule.content = nil
             return rule
         }
+        unenforcedPolicies = policies.policies.filter { !$0.isEnforced }.map(\.name).filter(
+            rules.map(\.policy).contains)
         policy = request.changes.first { !$0.kind.isOwn }.flatMap { policies.counting($0, of: request) }
         policiesDigest = policies.digest(for: request)
         switch replay {
@@ -52,7 +55,7 @@ extension VerdictGroup {
         let causes: [String] = rules.isEmpty ? [reason ?? ""] : rules.map { "\($0.name) \($0.code ?? "")" }
         let content: JSONValue = [
             source.json, outcome.json, .bool(isAudited), causes.json, [grant ?? "", omission ?? ""].json,
-            masked.identity,
+            unenforcedPolicies.json, masked.identity,
         ]
         id = String(ContentDigest.sha256(content).suffix(16))
     }

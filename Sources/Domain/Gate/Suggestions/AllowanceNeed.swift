@@ -31,7 +31,9 @@ struct AllowanceNeed: Sendable {
                 var part = Part(action: action, kind: change.change.kind, fields: fields)
                 if Self.growing.contains(action) {
                     part.size = LeasedSize(of: change, input.context.policies.workloadKinds)
-                    if part.size == nil { concerns.append(.init(.large, "can have any number of pods")) }
+                    if part.size == nil {
+                        concerns.append(.init(.large, "can have any number of pods, which exceeds every ceiling"))
+                    }
                     if !input.estimate.isKnown { concerns.append(.init(.unknown, "has an unknown cost")) }
                 }
                 parts.append(part)

@@ -164,10 +164,7 @@ extension PolicySuggestion {
         from before: [ReplayedChange], to after: [ReplayedChange], with entries: [Allowance]
     ) {
         // The writes of one command share a request, so its approval is saved only if all of them pass.
-        let commands = Dictionary(grouping: before.indices) { index -> String in
-            let occurrence: VerdictOccurrence = before[index].occurrence
-            return (occurrence.task ?? occurrence.command).map { "\(before[index].namespace)/\($0)" } ?? "\(index)"
-        }.values
+        let commands: [[Int]] = Self.commands(among: before)
         func approvals(_ commands: [[Int]]) -> Int { commands.reduce(0) { $0 + before[$1[0]].occurrence.count } }
         let waiting: [[Int]] = commands.filter { $0.contains { before[$0].outcome == .approvalNeeded } }
         let saved: [[Int]] = waiting.filter {
@@ -175,11 +172,32 @@ extension PolicySuggestion {
         }
         changes = before.reduce(0) { $0 + $1.occurrence.count }
         approvalsBefore = approvals(waiting)
+        stoppedChanges = before.filter { $0.outcome == .approvalNeeded }.reduce(0) { $0 + $1.occurrence.count }
         approvalsAfter = approvalsBefore - approvals(saved)
         lines = entries.map { entry in
             let own: [[Int]] = saved.filter { $0.contains { before[$0].needs(entry.actions[0], on: entry.kinds) } }
             return Line(entry: entry, saved: approvals(own))
         }
+    }
+
+    /// The indices of the changes that share a request. A request has at most one write to each object.
+    private static func commands(among changes: [ReplayedChange]) -> [[Int]] {
+        var commands: [[Int]] = []
+        var open: [[String]: Int] = [:]
+        for (index, change) in changes.enumerated() {
+            let key: [String] = [change.namespace, change.occurrence.task ?? change.occurrence.command ?? "\(index)"]
+            func isSameObject(_ other: Int) -> Bool {
+                changes[other].group.kindName == change.group.kindName
+                    && changes[other].occurrence.name == change.occurrence.name
+            }
+            if let place = open[key], change.occurrence.task != nil || !commands[place].contains(where: isSameObject) {
+                commands[place].append(index)
+            } else {
+                open[key] = commands.count
+                commands.append([index])
+            }
+        }
+        return commands
     }
 
     fileprivate mutating func list(_ rest: [(change: ReplayedChange, concern: Concern)]) {

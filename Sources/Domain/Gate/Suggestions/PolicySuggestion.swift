@@ -55,7 +55,9 @@ package struct PolicySuggestion: Sendable {
     package internal(set) var remainders: [Remainder] = []
     /// How many recorded changes it is based on.
     package internal(set) var changes: Int = 0
-    /// Those that the enforced policy would have required, without the lines and with them.
+    /// How many of these would have required approval without the lines.
+    package internal(set) var stoppedChanges: Int = 0
+    /// The approvals that the enforced policy would have required, without the lines and with them.
     package internal(set) var approvalsBefore: Int = 0
     package internal(set) var approvalsAfter: Int = 0
 

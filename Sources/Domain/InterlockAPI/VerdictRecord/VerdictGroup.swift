@@ -22,6 +22,7 @@ package struct VerdictGroup: SchemaObject {
     package var isAudited: Bool = false
     package var reason: String?
     package var rules: [RuleVerdict] = []
+    package var unenforcedPolicies: [String] = []
     package var policy: String?
     package var policiesDigest: String?
     package var grant: String?
@@ -43,6 +44,9 @@ package struct VerdictGroup: SchemaObject {
         .required("audited", \.isAudited, "True if the change passed despite the verdict, as in Audit mode."),
         .optional("reason", \.reason, "Why the change was not allowed, for people."),
         .collection("rules", \.rules, "Rules that stopped the change, or would have stopped it.", .atomicItems),
+        .collection(
+            "unenforcedPolicies", \.unenforcedPolicies, "Policies of these rules that were in Audit or Warn mode.",
+            .atomicItems),
         .optional("policy", \.policy, "GuardPolicy whose allow list applied at the time."),
         .optional("policiesDigest", \.policiesDigest, "Digest of the policies that gave the latest verdict."),
         .optional("grant", \.grant, "AgentTask of the grant under which the write was made."),

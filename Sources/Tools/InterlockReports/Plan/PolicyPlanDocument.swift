@@ -24,6 +24,7 @@ package enum PolicyPlanDocument {
         document["answer"] = .string(preview.outcome.rawValue)
         document["since"] = preview.since.json
         document["matched"] = ["pools": preview.matchedPools.json, "agents": preview.matchedAgents.json]
+        document["matched"]?["namespaces"] = preview.matchedNamespaces?.json
         document["judged"] = [
             "waiting": preview.judgedWaiting.json, "recent": preview.judgedRecent.json,
             "writes": preview.judgedWrites.json,

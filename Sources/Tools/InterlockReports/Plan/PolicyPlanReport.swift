@@ -46,10 +46,15 @@ package struct PolicyPlanReport {
         let agents = NumberText.count(preview.matchedAgents, "agent")
         let title = terminal.styled("GuardPolicy \(printable(preview.name))", .bold)
         let first = "\(title)  \(change ?? "new, \(given)"); matches \(pools) and \(agents)"
-        guard preview.enforcement != .enforce else { return [first] }
-        return [
-            first, "In \(given) mode, the policy blocks nothing. This is what it would do with enforcement: Enforce.",
-        ]
+        var lines: [String] = [first]
+        if preview.matchedNamespaces == 0 {
+            lines.append(terminal.styled("The policy matches no namespace. Check spec.match.", .yellow))
+        }
+        if preview.enforcement != .enforce {
+            lines.append(
+                "In \(given) mode, the policy blocks nothing. This is what it would do with enforcement: Enforce.")
+        }
+        return lines
     }
 
     private func section(

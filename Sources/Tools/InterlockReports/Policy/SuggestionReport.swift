@@ -68,14 +68,20 @@ package struct SuggestionReport {
             suggestion.lines.isEmpty
             ? "Enforced, it would have required \(before). There are no entries to suggest."
             : "Enforced, it would have required \(before) without this draft, and \(suggestion.approvalsAfter) with it."
-        return ["\(title): \(NumberText.count(suggestion.changes, "recorded change")).", result].map(Self.comment)
+        var lines: [String] = ["\(title): \(NumberText.count(suggestion.changes, "recorded change")).", result]
+        if suggestion.stoppedChanges > suggestion.approvalsBefore {
+            lines.append(
+                "These approvals cover \(suggestion.stoppedChanges.groupedText) changes, because writes less than half a second apart share one."
+            )
+        }
+        return lines.map(Self.comment)
     }
 
     private var entries: [String] {
         suggestion.lines.flatMap { line -> [String] in
             var note: String = "Saves \(NumberText.count(line.saved, "approval"))."
             if line.saved == 0 {
-                note = "Saves no approval, because each of its commands also needs one for another change."
+                note = "Saves no approval, because its changes shared theirs with a change that still needs one."
             }
             if line.entry.actions.isEmpty { note = "Other changes to these require approval, instead of being denied." }
             if !Self.codeRunning.isDisjoint(with: line.entry.actions) {

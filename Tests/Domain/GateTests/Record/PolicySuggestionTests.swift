@@ -43,6 +43,16 @@ struct PolicySuggestionTests {
         #expect(try audit.suggestion(maximumHourly: 100)?.lines.last?.entry.upTo?.hourly == Money(90))
     }
 
+    @Test("writes without a pause share an approval, except two writes to one object")
+    func commands() throws {
+        var audit = try AuditWorld()
+        for write in [AuditWorld.job("eval"), WriteWorld.scale(from: 3, to: 4), WriteWorld.scale(from: 4, to: 5)] {
+            audit.make(write) { group, _ in group.occurrences[0].command = "one" }
+        }
+        let draft = try #require(try audit.suggestion())
+        #expect(draft.stoppedChanges == 3 && draft.approvalsBefore == 2 && draft.approvalsAfter == 0)
+    }
+
     @Test("a new entry keeps the lease of the entry that it widens")
     func lease() throws {
         var audit = try AuditWorld("allow: [{actions: [Scale], upTo: {gpus: 2}, lease: 8h}]")

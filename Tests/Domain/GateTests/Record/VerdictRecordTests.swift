@@ -22,11 +22,12 @@ struct VerdictRecordTests {
         audit.make(both { WriteWorld.object("Secret", ["data": ["password": $0]]) })
         audit.make(both { WriteWorld.object("HelmRelease", in: "example.com/v1", ["spec": ["values": ["key": $0]]]) })
         audit.make(AuditWorld.exec("login", "--password=hunter3"))
+        audit.make(AuditWorld.exec("postgres://user:hunter7@db/shop"))
         audit.make(WriteWorld.restart()) { _, request in
             let change: JSONValue = ["target": ["kind": "ConfigMap"], "data": ["a": "hunter4"], "later": "hunter5"]
             request.task = ["spec": ["changes": [change], "verify": [["job": ["args": ["hunter6"]]]]]]
         }
-        #expect(audit.status.groups.count == 7 && !audit.status.json.text().contains("hunter"))
+        #expect(audit.status.groups.count == 8 && !audit.status.json.text().contains("hunter"))
         #expect(audit.status.groups.last?.changes.first?.paths.contains { $0.contains("FEATURE_X") } == true)
     }
 
@@ -92,6 +93,10 @@ struct VerdictRecordTests {
             allow: [{actions: [Reconfigure]}]
             rules: {validations: [{name: quiet, expression: "object.spec.template.spec.containers[0].env[0].value == 'debug'"}]}
             """,
+            """
+            allow: [{actions: [Reconfigure]}]
+            rules: {validations: [{name: sum, expression: "object.spec.template.spec.containers[0]['e' + 'nv'][0] ['val' + 'ue'] != 'x'"}]}
+            """,
         ])
     func unknown(spec: String) throws {
         var (other, same) = (try AuditWorld(), try AuditWorld(spec))
@@ -99,6 +104,25 @@ struct VerdictRecordTests {
         same.make(AuditWorld.setting(AuditWorld.env("LOG", "debug")))
         #expect(try other.replay(under: spec).map { if case .unknown = $0 { true } else { false } } == [true])
         #expect(try same.replay(under: spec) == [.allowed])
+    }
+
+    @Test("a replay selects namespaces by the labels that they have today")
+    func relabelled() throws {
+        var audit = try AuditWorld()
+        audit.make(WriteWorld.restart()) { _, request in request.namespaceLabels = ["env": "dev"] }
+        let world = try WriteWorld(policies: [
+            "shop": "allow: [{actions: [Restart]}]",
+            "prod": """
+            match: {namespaceSelector: {matchLabels: {env: prod}}}
+            approvals: [{name: all, when: "true", from: {groups: [on-call]}}]
+            """,
+        ])
+        func outcomes(_ labels: [String: [String: String]]) throws -> [ReplayedChange.Outcome] {
+            RecordReplay(of: try audit.records(), namespaceLabels: labels) { _, _ in nil }.changes(in: world.context)
+                .map(\.outcome)
+        }
+        #expect(try outcomes([:]) == [.allowed])
+        #expect(try outcomes(["shop": ["env": "prod"]]) == [.approvalNeeded])
     }
 
     @Test("an audit makes the controller read revisions only in its own namespaces")

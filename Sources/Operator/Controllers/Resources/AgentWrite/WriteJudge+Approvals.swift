@@ -113,21 +113,22 @@ extension WriteJudge {
         -> WriteVerdict
     {
         var key = existing?.key ?? write.task.key
-        if existing == nil, let denial = earlierDenial(of: write) { return denial }
+        if existing == nil, let denial = earlierDenial(of: write) { return denial.titled(as: verdict) }
         var lead: String = "The request is"
         if existing == nil, let joined = try await joinRequest(ofCommandWith: write) {
             (key, lead) = (joined, "It was added to the request for the previous write,")
         } else if existing == nil {
             var number = 1
             while let earlier = context.cluster.tasks.store[key]?.value, !isUnanswered(earlier, write) {
-                if let denial = denial(of: earlier, write) { return denial }
+                if let denial = denial(of: earlier, write) { return denial.titled(as: verdict) }
                 number += 1
                 key = ObjectKey(namespace: key.namespace, name: "\(write.task.key.name)-\(number)")
             }
             guard openTasks(of: write).count < Self.maximumOpenRequests else {
                 return WriteVerdict(
                     .denied, because: "\(Self.maximumOpenRequests) of your writes are already pending",
-                    advice: ["Wait for their approval, or delete their AgentTasks."])
+                    advice: ["Wait for their approval, or delete their AgentTasks."]
+                ).titled(as: verdict)
             }
             var task: AgentTask = try await sealedTask(for: write)
             task.metadata.name = key.name

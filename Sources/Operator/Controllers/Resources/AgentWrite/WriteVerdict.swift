@@ -117,6 +117,14 @@ struct WriteVerdict: Sendable {
         return (Set(verbs).count > 1 ? .update : verbs.first)?.rawValue
     }
 
+    /// The same refusal, with the headline and the action that the gate found for the write.
+    func titled(as planned: WriteVerdict) -> WriteVerdict {
+        var verdict: WriteVerdict = self
+        verdict.summary = planned.summary
+        verdict.routine = planned.routine
+        return verdict
+    }
+
     var passes: Bool { isAudited || outcome == .allowed || outcome == .approved }
 
     /// `Scale Deployment chat from 1 to 8 replicas, 8 → 64 GPUs (+385.28 USD an hour, +281,254.40 a month)`.

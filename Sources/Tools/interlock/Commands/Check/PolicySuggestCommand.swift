@@ -52,6 +52,12 @@ struct PolicySuggestCommand: AsyncParsableCommand {
         try await connection.withSession { session in
             defer { errors.clearProgress() }
             errors.progress("Reading the record of verdicts…")
+            if let namespace, let known = try await session.namespaceLabels(), known[namespace] == nil {
+                let similar: String? = Spelling.closest(to: namespace, among: known.keys.sorted())
+                throw CommandExit.error(
+                    "namespace \(printable(namespace)) does not exist; "
+                        + (similar.map { "did you mean \($0)?" } ?? "omit -n to include all"))
+            }
             let (whole, limit) = try await Self.verdicts(of: session, orOnlyIn: namespace)
             let verdicts = RecordedVerdicts(
                 whole.records.filter { namespace == nil || $0.metadata.namespace == namespace },

@@ -20,12 +20,17 @@ extension PlanPreviewer {
     }
 
     func replay(of records: [VerdictRecord]) -> RecordReplay {
-        RecordReplay(of: records) { [cluster = context.cluster] name, namespace in cluster.agent(name, in: namespace) }
+        RecordReplay(of: records, namespaceLabels: context.cluster.namespaceLabels) {
+            [cluster = context.cluster] name, namespace in cluster.agent(name, in: namespace)
+        }
     }
 
     /// Adds what the policy would have done to the recorded changes, and those of which that is not known.
+    ///
+    /// - Parameter unaffected: the places in `changes` whose outcome is the same without the proposed policies.
     func addPast(
-        _ changes: [ReplayedChange], of policy: CompiledPolicy, in gate: GateContext, to preview: inout PolicyPreview
+        _ changes: [ReplayedChange], unaffected: Set<Int>, of policy: CompiledPolicy, in gate: GateContext,
+        to preview: inout PolicyPreview
     ) {
         // What the installed version allows can be stopped by leaving it out of the new one.
         let versions: [CompiledPolicy] = [policy, context.cluster.compiledPolicy(policy.name)].compactMap(\.self)
@@ -40,7 +45,7 @@ extension PlanPreviewer {
         }
         var places: [[String]: Int] = [:]
         // A task that was not admitted is among the pending changes, or never happened.
-        for change in changes.reversed()
+        for (position, change) in changes.enumerated().reversed()
         where change.group.source == .write || change.group.hasPassed || change.request == nil {
             let (group, count) = (change.group, change.occurrence.count)
             let request: ChangeRequest = change.outline(in: gate)
@@ -59,9 +64,11 @@ extension PlanPreviewer {
             }
             preview.judgedRecent += count
             if group.source == .write { preview.judgedWrites += count }
+            let isStoppedAnyway: Bool = onlyAddsRules(policy) && unaffected.contains(position)
             let answersForBaseline: Bool =
-                group.outcome == .allowed
-                || (versions.contains(where: \.hasAllowList) && request.changes.contains { !$0.kind.isOwn })
+                !isStoppedAnyway
+                && (group.outcome == .allowed
+                    || (versions.contains(where: \.hasAllowList) && request.changes.contains { !$0.kind.isOwn }))
             let rules: [RuleVerdict] = change.rules.filter {
                 $0.policy == policy.name || (answersForBaseline && $0.policy == RuleName.baseline)
             }
@@ -79,6 +86,11 @@ extension PlanPreviewer {
             places[place] = preview.recent.count
             preview.recent.append(entry)
         }
+    }
+
+    /// Whether the policy is new and has no list, so that it is not the one that decides what agents may do.
+    func onlyAddsRules(_ policy: CompiledPolicy) -> Bool {
+        policy.spec?.allow == nil && context.cluster.compiledPolicy(policy.name) == nil
     }
 
     /// The admitted tasks that no record has, such as those from before an upgrade.

@@ -18,9 +18,14 @@ extension PlanPreviewer {
     ) async throws -> [PolicyPreview] {
         let now = context.now()
         let proposal = ProposedPolicies(policies, in: context, at: now)
-        let gateContext = proposal.applied(to: admission.lock.assumed.gateContext(for: "", at: now))
+        let present: GateContext = admission.lock.assumed.gateContext(for: "", at: now)
+        let gateContext = proposal.applied(to: present)
         let waiting = try await waitingChanges(under: proposal, at: now, progress: progress)
-        let past: [ReplayedChange] = replay(of: records).changes(in: gateContext, progress: progress)
+        let recorded: RecordReplay = replay(of: records)
+        let past: [ReplayedChange] = recorded.changes(in: gateContext, progress: progress)
+        let without: [ReplayedChange] =
+            proposal.proposed.contains(where: onlyAddsRules) ? recorded.changes(in: present, progress: progress) : []
+        let unaffected = Set(without.indices.filter { without[$0].outcome == past[$0].outcome })
         let unrecorded: [PolicyPreview.Gap] = unrecordedTasks(since: since, besides: records)
         return zip(policies, proposal.proposed).map { given, policy in
             var preview = PolicyPreview(
@@ -35,10 +40,12 @@ extension PlanPreviewer {
                 namespace.isEmpty
                     || policy.covers(namespace: namespace, labels: context.cluster.labels(ofNamespace: namespace))
             }
+            let namespaces: [ObjectKey] = context.cluster.namespaces.store.keys
+            preview.matchedNamespaces = namespaces.isEmpty ? nil : namespaces.count { covers($0.name) }
             preview.gaps = (waiting.gaps + unrecorded).filter { covers($0.key.namespace) }
             preview.unjudgedRecent = unrecorded.count { covers($0.key.namespace) }
             preview.missing = missing.filter { covers($0.namespace) }.map(\.reason)
-            addPast(past, of: policy, in: gateContext, to: &preview)
+            addPast(past, unaffected: unaffected, of: policy, in: gateContext, to: &preview)
             return preview
         }
     }
