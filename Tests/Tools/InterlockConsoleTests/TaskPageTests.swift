@@ -1,6 +1,7 @@
 import Differences
 import HTML
 import InterlockAPI
+import JSON
 import KubeCore
 import Testing
 
@@ -65,6 +66,20 @@ struct TaskPageTests {
         let places: [String.Index] = try marks.map { try #require(page.firstRange(of: $0), "\($0)").lowerBound }
         #expect(places == places.sorted())
         #expect(!page.contains("#decision"))
+    }
+
+    @Test("a lease is offered only for a change that adds pods")
+    func lease() {
+        func isOffered(_ difference: FieldDifference) -> Bool {
+            var task = WaitingPlan.task("one", pool: "h100")
+            task.status.plan?.changes[0].kind = TargetKind(group: "apps", name: "Deployment")
+            task.status.plan?.changes[0].uid = "u"
+            task.status.plan?.changes[0].differences = [difference]
+            return text(task).contains(#"value="lease""#)
+        }
+        #expect(isOffered(FieldDifference(path: "/spec/replicas", from: 1, to: 3)))
+        #expect(!isOffered(FieldDifference(path: "/spec/replicas", from: 3, to: 1)))
+        #expect(!isOffered(FieldDifference(path: "/spec/template/spec/hostPID", from: nil, to: true)))
     }
 
     @Test("a deletion asks for its name")

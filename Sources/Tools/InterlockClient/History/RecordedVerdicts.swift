@@ -12,6 +12,15 @@ package struct RecordedVerdicts: Sendable {
         package internal(set) var group: VerdictGroup
         /// The IDs of the earlier groups whose repeats it includes.
         package internal(set) var earlierIDs: [String] = []
+        /// The verdicts on tasks of the same namespace in which a person decided.
+        var decisions: [VerdictOccurrence] = []
+
+        /// Only the repeats that satisfy a condition; nil if there is none.
+        func narrowed(to isIncluded: (VerdictOccurrence) -> Bool) -> Entry? {
+            var part: Entry = self
+            part.group = group.narrowed(to: isIncluded)
+            return part.group.occurrences.isEmpty ? nil : part
+        }
     }
 
     /// Verdicts that are missing. The empty namespace stands for any.
@@ -67,6 +76,8 @@ package struct RecordedVerdicts: Sendable {
     private static func entries(of record: VerdictRecord) -> [Entry] {
         var entries: [Entry] = []
         var places: [VerdictGroup: Int] = [:]
+        let decisions: [VerdictOccurrence] = record.status.groups.filter { $0.source == .task }.flatMap(\.occurrences)
+            .filter { !$0.answers.isEmpty }
         for group in record.status.groups {
             var shown: VerdictGroup = group
             shown.id = ""
@@ -75,7 +86,7 @@ package struct RecordedVerdicts: Sendable {
             shown.policiesDigest = nil
             guard let place = places[shown] else {
                 places[shown] = entries.count
-                entries.append(Entry(namespace: record.metadata.namespace, group: group))
+                entries.append(Entry(namespace: record.metadata.namespace, group: group, decisions: decisions))
                 continue
             }
             entries[place].earlierIDs.append(group.id)
@@ -164,9 +175,7 @@ extension ClusterSession {
     /// The verdicts on one task and its writes, without the other repeats of their groups.
     package func verdicts(ofTask name: String, in namespace: String) async throws -> [RecordedVerdicts.Entry] {
         RecordedVerdicts(try await verdictRecords(in: [namespace]).0, since: Timestamp(seconds: 0)).entries.compactMap {
-            entry in
-            let group: VerdictGroup = entry.group.narrowed { entry.group.task(of: $0) == name }
-            return group.occurrences.isEmpty ? nil : RecordedVerdicts.Entry(namespace: entry.namespace, group: group)
+            entry in entry.narrowed { entry.group.task(of: $0) == name }
         }
     }
 

@@ -3,16 +3,31 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-extension VerdictGroup {
+extension WriteOutcome {
     /// `Would have required approval`.
-    package var result: String {
-        switch outcome {
+    package func result(isAudited: Bool) -> String {
+        switch self {
         case .approvalNeeded: isAudited ? "Would have required approval" : "Required approval"
         case .denied: isAudited ? "Would have been denied" : "Denied"
         case .undecided: "Not evaluated"
-        case .allowed, .approved: outcome.rawValue
+        case .allowed, .approved: rawValue
         }
     }
+}
+
+extension RecordedAnswer {
+    /// `Approved by alice`.
+    package var result: String {
+        switch answer {
+        case .approve: "Approved by \(by)"
+        case .deny: "Denied by \(by)"
+        case .breakGlass: "Admitted with break-glass by \(by)"
+        }
+    }
+}
+
+extension VerdictGroup {
+    package var result: String { outcome.result(isAudited: isAudited) }
 
     /// Why the change was not allowed; empty if it was.
     package var cause: String {
@@ -26,6 +41,16 @@ extension VerdictGroup {
 }
 
 extension RecordedVerdicts.Entry {
+    /// What people decided on the latest repeat.
+    package var answers: [RecordedAnswer] {
+        guard let latest = group.occurrences.last else { return [] }
+        guard latest.answers.isEmpty, group.outcome == .approvalNeeded, let task = group.task(of: latest) else {
+            return latest.answers
+        }
+        // A later request for the same write can get the name of a deleted task.
+        return decisions.filter { $0.name == task && $0.at >= latest.at }.min { $0.at < $1.at }?.answers ?? []
+    }
+
     /// It has the keys of an entry of `status.writes.recent`, which programs know from `agent writes`.
     package var json: JSONValue {
         var json: JSONValue = group.json

@@ -38,14 +38,12 @@ package struct WorkloadAddress: Sendable {
     /// The verdicts on changes to the object, the latest first.
     package func entries(in verdicts: RecordedVerdicts) -> [RecordedVerdicts.Entry] {
         verdicts.entries.compactMap { entry -> RecordedVerdicts.Entry? in
-            var group: VerdictGroup = entry.group
-            if group.source == .write, group.changes.count == 1,
-                group.occurrences.contains(where: { $0.name ?? name != name })
-            {
-                group = group.narrowed { $0.name == name }
-            }
-            let isAbout: Bool = group.count > 0 && group.changes.contains { names($0.kind) && $0.name == name }
-            return isAbout ? RecordedVerdicts.Entry(namespace: entry.namespace, group: group) : nil
+            let group: VerdictGroup = entry.group
+            let hasOtherNames: Bool =
+                group.source == .write && group.changes.count == 1
+                && group.occurrences.contains { $0.name ?? name != name }
+            let own: RecordedVerdicts.Entry? = hasOtherNames ? entry.narrowed { $0.name == name } : entry
+            return own?.group.changes.contains { names($0.kind) && $0.name == name } == true ? own : nil
         }.sorted { $0.group.lastAt > $1.group.lastAt }
     }
 }

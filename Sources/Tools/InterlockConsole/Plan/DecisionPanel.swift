@@ -2,6 +2,7 @@ import Gate
 import HTML
 import InterlockAPI
 import InterlockClient
+import JSON
 import KubeCore
 import Summaries
 import Text
@@ -162,7 +163,8 @@ struct DecisionPanel {
                 field("budget", "Budget for these GPUs", "300"),
                 button("grant", "Approve as a grant"),
             ])
-        return HTML([lease, task.isAppliedByRequester ? grant : ""])
+        let mayEnd: Bool = object.plan?.changes.contains(where: \.mayAddPods) == true
+        return HTML([mayEnd ? lease : "", task.isAppliedByRequester ? grant : ""])
     }
 
     private var approve: HTML {
@@ -184,5 +186,18 @@ struct DecisionPanel {
                 "digest": digest,
             ],
             isBound: true, content)
+    }
+}
+
+extension PlannedChange {
+    /// False if a lease would have nothing to take back. The controller decides the remaining cases.
+    fileprivate var mayAddPods: Bool {
+        guard !kind.group.isEmpty || ["Pod", "ReplicationController"].contains(kind.name), verb != .connect else {
+            return false
+        }
+        return uid == nil || omitted != nil || lease != nil
+            || differences.contains {
+                $0.to?.integerValue ?? .min > $0.from?.integerValue ?? .max || $0.path.hasSuffix("/suspend")
+            }
     }
 }

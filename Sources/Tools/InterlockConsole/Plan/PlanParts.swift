@@ -21,13 +21,24 @@ struct PlanParts {
                 summary.impact == .destructive || summary.changes.contains { $0.operation == .run }
                     ? ("Not possible", .danger) : ("Partial", .wait)
             }
-        let notes = summary.cost?.notes ?? []
         return HTML([
             Tile.row([impact, cost, term, Tile(label: "Rollback", value: undo, note: summary.undo.text, tone: tone)]),
-            HTML(summary.owners.map { ConsoleParts.notice(.wait, HTML("Field owner: \($0.text).")) }),
+            HTML(
+                summary.owners.filter { $0.planned.restores != .onApply }.map {
+                    ConsoleParts.notice(.wait, HTML("Field owner: \($0.text)."))
+                }),
             summary.source.map { ConsoleParts.quiet("Commit: \($0.text).") } ?? "",
-            notes.isEmpty ? "" : ConsoleParts.quiet("Cost notes: \(notes.joined(separator: "; "))."),
         ])
+    }
+
+    /// What rarely changes a decision, and would push the diff off the first screen of a phone.
+    var notes: HTML {
+        let cost: [String] = summary.cost?.notes ?? []
+        let owners: [String] = summary.owners.filter { $0.planned.restores == .onApply }.map {
+            "Field owner: \($0.text)."
+        }
+        let all: [String] = owners + (cost.isEmpty ? [] : ["Cost notes: \(cost.joined(separator: "; "))."])
+        return all.isEmpty ? "" : ConsoleParts.card("Notes", id: "notes", [ConsoleParts.rows(all)])
     }
 
     private var cost: Tile {

@@ -80,7 +80,7 @@ struct PlanView {
         var main: [HTML] = [effects.html, parts?.tiles ?? ""]
         if let summary { main.append(EvictionsCard(summary: summary, now: object.isWaiting ? now : nil).html) }
         main += above + changes
-        let background: [HTML] = [parts?.budgets ?? "", parts?.rules ?? ""] + below
+        let background: [HTML] = [parts?.notes ?? "", parts?.budgets ?? "", parts?.rules ?? ""] + below
         let decision = summary.map {
             DecisionPanel(
                 object: object, summary: $0, reader: reader, user: user,

@@ -48,6 +48,10 @@ enum ConsoleRoutes {
             let kind = PendingList.kinds.first(where: { $0.kind.lowercased() == parts[0] })
         else { return missing }
         guard let json = try await visit.session.find(kind, namespace: parts[1], name: parts[2]) else {
+            if kind == AgentTask.kind, let page = try await VerdictPage.read(deletedTask: parts[2], in: parts[1], visit)
+            {
+                return page
+            }
             return .error(
                 404, "\(kind.kind) \(parts[2]) was not found in namespace \(parts[1]). It may have been deleted.")
         }

@@ -21,7 +21,6 @@ package enum VerdictsReport {
         let group: VerdictGroup = entry.group
         let facts = Facts(terminal: terminal)
         let age: String = "\(Age.text(max(.zero, now - group.lastAt))) ago"
-        let answers: [RecordedAnswer] = group.occurrences.last?.answers ?? []
         var lines: [String] = terminal.paragraph("\(group.result): \(group.summary)", style: .bold)
         lines += facts.lines("When", group.count == 1 ? age : "\(group.count.groupedText) times, last \(age)")
         lines += facts.lines("By", "\(group.user ?? "an unknown user") in \(entry.namespace)")
@@ -30,7 +29,7 @@ package enum VerdictsReport {
         lines += facts.lines(
             "Actions", group.changes.flatMap(\.actions).withoutRepetition.map(\.rawValue).joined(separator: ", "))
         lines += facts.lines("Fields", Array(group.changes.flatMap(\.paths).prefix(VerdictGroup.maximumPaths)))
-        lines += facts.lines("Decided", answers.isEmpty ? nil : "by \(answers.map(\.by).inWords)")
+        lines += facts.lines("Decision", entry.answers.map { $0.result + ($0.justification.map { ": \($0)" } ?? "") })
         guard let task = group.occurrences.last.flatMap(group.task) else { return lines }
         return lines + facts.lines("Task", task)
     }

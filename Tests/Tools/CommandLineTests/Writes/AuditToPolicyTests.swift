@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Gate
 import InterlockAPI
 import InterlockTestKit
@@ -40,6 +41,38 @@ extension DirectWriteTests {
         }
     }
 
+    @Test("a preview blames a new policy only for what it stops itself, also in a namespace that was labeled later")
+    func newPolicy() async throws {
+        try await GuardedShop.run { shop, _ in
+            #expect(try await shop.scale("chat", to: 4) != nil)
+            try await expectRecord(of: 1, in: shop)
+            _ = try await shop.admin.client.mergePatch(
+                .namespace, namespace: "", name: "shop", patch: ["metadata": ["labels": ["tier": "gold"]]])
+            func stopped(byRule expression: String) async throws -> [JSONValue?]? {
+                let policy = """
+                    ---
+                    apiVersion: interlock.dev/v1alpha1
+                    kind: GuardPolicy
+                    metadata: {name: gold}
+                    spec:
+                      match: {namespaceSelector: {matchLabels: {tier: gold}}, kinds: [Deployment.apps]}
+                      rules: {validations: [{name: small, expression: "\(expression)"}]}
+                    """
+                let plan = try JSONValue(
+                    parsing: try await shop.interlock("plan", "-f", "-", "-o", "json", as: "admin", input: policy)
+                        .output)
+                #expect(plan[0]?["judged"]?["writes"] == 1)
+                return plan[0]?["recent"]?.arrayValue?.map { $0["answer"] }
+            }
+            #expect(try await stopped(byRule: "object.spec.replicas < 9") == [])
+            #expect(try await stopped(byRule: "object.spec.replicas < 4") == ["Denied"])
+            let mistyped = try await Command.run(
+                try ControllerUnderTest.program(), ["policy", "suggest", "-n", "shp"],
+                environment: ["KUBECONFIG": shop.folder.path + "/kubeconfig-admin"])
+            #expect(mistyped.code == 1 && mistyped.errors.contains("did you mean shop?"), "\(mistyped.errors)")
+        }
+    }
+
     @Test("a task that is denied during an audit names the audit, and the draft says that it was not evaluated")
     func taskDuringAudit() async throws {
         try await GuardedShop.run(policy: ["enforcement": "Audit"]) { shop, _ in
@@ -77,6 +110,9 @@ extension DirectWriteTests {
             let task = try #require(try await shop.tasks().first)
             try await shop.answer("deny", task)
             try await expectRecord(of: 2, in: shop)
+            #expect(
+                try await shop.interlock("why", "deployment", "chat", as: "alice").output.contains(
+                    "Denied by alice: seen"))
             func decisions() async throws -> [JSONValue?]? {
                 try JSONValue(parsing: try await shop.interlock("history", "-o", "json", as: "alice").output)["items"]?
                     .arrayValue?.flatMap { [$0["by"], $0["decision"], $0["justification"]] }
@@ -92,6 +128,21 @@ extension DirectWriteTests {
                 parsing: try await shop.interlock("plan", "-f", "-", "-o", "json", as: "admin", input: "---\n" + wide)
                     .output)
             #expect(plan[0]?["overruled"]?.arrayValue?.map { $0["name"] } == ["chat"])
+        }
+    }
+
+    @Test("the repeat of a denied write is recorded with its change")
+    func repeatAfterDenial() async throws {
+        try await GuardedShop.run { shop, _ in
+            #expect(try await shop.scale("chat", to: 4) != nil)
+            let task = try #require(try await shop.tasks().first)
+            try await shop.answer("deny", task)
+            try await shop.cluster.expectPhase(.denied, of: task.key)
+            #expect(try await shop.scale("chat", to: 4) != nil)
+            try await expectRecord(of: 3, in: shop)
+            let record = try await shop.cluster.read(VerdictRecord.self, shop.key(VerdictRecord.name))
+            let writes = (record?.status.groups ?? []).filter { $0.source == .write }
+            #expect(writes.map(\.operation) == ["Scale", "Scale"] && Set(writes.map(\.summary)).count == 1)
         }
     }
 }

@@ -10,16 +10,18 @@ import Testing
 @Suite("Policies and halts in the console")
 struct PolicyPagesTests {
     private static func trial(_ mode: String, denials: Int = 2) throws -> GuardPolicy {
-        let denial = """
-            {at: "2026-11-02T08:00:00Z", kind: AgentTask, namespace: shop, name: grow, rule: maxNodesPerPool, \
-            decision: Deny, enforcement: \(mode), message: too many}
+        let entries: [String] = (0..<denials).map {
             """
+            {at: "2026-11-02T08:00:00Z", kind: AgentTask, namespace: shop, name: grow\($0 == 0 ? "" : "-\($0)"), \
+            rule: maxNodesPerPool, decision: Deny, enforcement: \(mode), message: too many}
+            """
+        }
         return try PageText.object(
             "trial",
             """
             spec: {enforcement: \(mode), match: {namespaces: [shop]}, bounds: {maxNodesPerPool: 1},
               freeze: [{name: weekend, schedule: "0 12 * * 5", duration: 48h}]}
-            status: {denials: [\(Array(repeating: denial, count: denials).joined(separator: ", "))]}
+            status: {denials: [\(entries.joined(separator: ", "))]}
             """)
     }
 
@@ -35,17 +37,25 @@ struct PolicyPagesTests {
     func audit() throws {
         let words = page(try Self.trial("Audit")).words
         #expect(
-            words.contains("Audit only") && words.contains("would have stopped 2")
+            words.contains("Audit only") && words.contains("Would have been denied: 2")
                 && words.contains("Would deny"))
-        #expect(!words.contains("Denies") && !words.contains("Stopped recently"))
+        #expect(!words.contains("Denies") && !words.contains("Denied"))
     }
 
     @Test("an enforced policy links to what it stopped, and names its next freeze")
     func enforced() throws {
         let page = page(try Self.trial("Enforce"))
-        #expect(page.words.contains("Stopped recently: 2") && page.words.contains("in 3 days weekend"))
+        #expect(page.words.contains("Denied: 2") && page.words.contains("in 3 days weekend"))
         #expect(page.markup.contains(#"href="/agenttask/shop/grow""#) && page.markup.contains(#"id="policy-trial""#))
-        #expect(self.page(try Self.trial("Enforce", denials: 20)).words.contains("stopped at least 20"))
+        #expect(self.page(try Self.trial("Enforce", denials: 20)).words.contains("Denied: at least 20"))
+    }
+
+    @Test("a change counts once whatever rules it violates, and only for seven days")
+    func counting() throws {
+        var policy = try Self.trial("Enforce", denials: 3)
+        (policy.status.denials[1].name, policy.status.denials[1].rule) = ("grow", "maxGPUs")
+        policy.status.denials[2].at = PageText.now + .seconds(-28 * 86_400)
+        #expect(page(policy).words.contains("Denied: 1") && !page(policy).words.contains("grow-2"))
     }
 
     private func halt(_ policies: [GuardPolicy], allowed: Set<String> = ["interlock-halt", "trial"]) -> ConsolePage {

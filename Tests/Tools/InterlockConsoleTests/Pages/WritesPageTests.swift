@@ -58,7 +58,49 @@ struct WritesPageTests {
     func stopped() throws {
         let verdicts = try verdicts()
         let list = PoliciesPage(policies: verdicts.policies, ledgers: [], now: Self.now, verdicts: verdicts.entries)
-        #expect(list.page.words.contains("stopped 2"))
+        #expect(list.page.words.contains("Required approval: 2"))
+    }
+
+    @Test("a verdict keeps its words when its policy changes its mode, and does not count for a successor")
+    func afterEdits() throws {
+        let verdicts = try verdicts()
+        func words(_ edit: (inout GuardPolicy) -> Void) -> String {
+            var policy = verdicts.policies[0]
+            edit(&policy)
+            return PoliciesPage(policies: [policy], ledgers: [], now: Self.now, verdicts: verdicts.entries).page.words
+        }
+        #expect(words { $0.spec.enforcement = .audit }.contains("Required approval: 2"))
+        #expect(!words { $0.metadata.creationTimestamp = (Self.now + .seconds(1)).description }.contains("approval"))
+    }
+
+    @Test("a policy that only audited did not stop a change that another one denied")
+    func advisory() throws {
+        var record = try verdicts().records[0]
+        record.status.groups.removeLast()
+        record.status.groups[0].rules[0].policy = "prod"
+        record.status.groups[0].unenforcedPolicies = ["prod"]
+        let list = PoliciesPage(
+            policies: try verdicts().policies, ledgers: [], now: Self.now,
+            verdicts: RecordedVerdicts([record], since: Timestamp(seconds: 0)).entries)
+        #expect(list.page.words.contains("Would have required approval: 1"))
+    }
+
+    @Test("a write shows the decision on its request, but none on an earlier task of that name", arguments: [-60, 60])
+    func decision(secondsLater: Int) throws {
+        var record = try verdicts().records[0]
+        let answer: JSONValue = ["by": "alice", "answer": "Deny", "method": "APIServer", "justification": "too many"]
+        let at: Timestamp = Self.now + .seconds(secondsLater)
+        record.status.groups.append(
+            try VerdictGroup(json: [
+                "id": "b", "source": "Task", "summary": "Scale Deployment web", "outcome": "Denied", "audited": false,
+                "occurrences": [["at": at.json, "count": 1, "name": "update-web-1", "answers": [answer]]],
+            ]))
+        let overview = WriteOverview(of: RecordedVerdicts([record], since: Timestamp(seconds: 0)), days: 7)
+        let pages = [
+            WritesPage(overview: overview, scope: "", now: Self.now).page,
+            VerdictPage(entry: overview.entries[0], now: Self.now).page,
+        ]
+        #expect(pages.allSatisfy { $0.words.contains("Denied by alice") == (secondsLater > 0) })
     }
 
     @Test("a write counts once, and one that only a policy has counted is reported as missing", arguments: [0, 2, 5])

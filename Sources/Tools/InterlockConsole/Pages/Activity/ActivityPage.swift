@@ -57,7 +57,7 @@ struct ActivityPage {
             ])
         let source = ConsoleParts.notice(
             .plain,
-            "This console has no journal. These changes come from the status of existing objects, so deleted objects and earlier plans are missing."
+            "This console has no journal. These changes come from the status of existing objects, so deleted objects and earlier plans are missing, as are changes of policies. Direct writes are on the page Writes."
         )
         return ConsolePage(
             title: "Activity", section: .activity,

@@ -11,13 +11,19 @@ struct AgentsPage {
     let figures: AgentFigures
     let address: PageAddress
     let scope: String
+    /// Whether the controller's namespace was not read.
+    var lacksSharedAgents: Bool = false
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let agents = try await visit.all(AgentConfig.self)
         let figures = AgentFigures(
             tasks: try await visit.taskOutlines(),
             ledgers: try await visit.unlessForbidden { try await visit.all(SpendLedger.self) }, now: visit.now)
-        return AgentsPage(agents: agents, figures: figures, address: visit.address, scope: visit.scope).page
+        let home: String = try await visit.session.namespaceOfController()
+        return AgentsPage(
+            agents: agents, figures: figures, address: visit.address, scope: visit.scope,
+            lacksSharedAgents: visit.namespaces != .all && !visit.namespaces.names.contains(home)
+        ).page
     }
 
     var page: ConsolePage {
@@ -33,15 +39,17 @@ struct AgentsPage {
             ], rows: sorted[paging.range].map(row))
         let empty = ConsoleParts.empty(
             "No agents yet", "An AgentConfig defines an agent, its owner and what it is allowed to do.")
+        let shared: HTML = ConsoleParts.quiet(
+            "Agents that work in several namespaces are missing, because they belong to the controller's namespace.")
         return ConsolePage(
             title: "Agents", section: .agents,
             below: "Agents that can request changes \(scope), and the models they use.",
-            content: agents.isEmpty
+            content: (agents.isEmpty
                 ? [empty]
                 : [
                     HTML("div", ["class": "agents"], table.html), paging.html,
                     ConsoleParts.quiet("Deleted tasks are not counted. Spend includes only GPU costs."),
-                ])
+                ]) + [lacksSharedAgents ? shared : ""])
     }
 
     private func row(_ agent: AgentConfig) -> [HTML] {

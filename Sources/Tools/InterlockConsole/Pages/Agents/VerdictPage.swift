@@ -11,6 +11,7 @@ struct VerdictPage {
 
     let entry: RecordedVerdicts.Entry
     let now: Timestamp
+    var deletedTask: String?
 
     private var group: VerdictGroup { entry.group }
 
@@ -23,6 +24,17 @@ struct VerdictPage {
         }
         return verdicts.unreadable.first.map { .refusal($0.reason, in: .writes) }
             ?? .error(404, "The record of namespace \(namespace) does not contain this verdict. It may have expired.")
+    }
+
+    /// What the record knows about a task that was deleted; nil if it knows nothing.
+    static func read(deletedTask name: String, in namespace: String, _ visit: ConsoleVisit) async throws -> ConsolePage?
+    {
+        guard let entry = try await visit.session.verdicts(ofTask: name, in: namespace).first else { return nil }
+        var page: ConsolePage = VerdictPage(entry: entry, now: visit.now, deletedTask: name).page
+        page.content.insert(
+            ConsoleParts.notice(.plain, "AgentTask \(name) was deleted. This is its latest recorded verdict."), at: 0)
+        page.status = 404
+        return page
     }
 
     static func badge(_ group: VerdictGroup) -> HTML { ConsoleParts.badge(group.result, tone(of: group.outcome)) }
@@ -46,11 +58,18 @@ struct VerdictPage {
     private var facts: HTML {
         ConsoleParts.facts([
             ("Reason", group.cause.isEmpty ? nil : HTML(group.cause)),
-            ("Request", group.occurrences.last.flatMap(link)),
+            ("Decision", decision), ("Request", group.occurrences.last.flatMap(link)),
             ("Policy", group.policy.map { ConsoleParts.link($0, to: PolicyFacts.address(of: $0)) }),
             ("Agent", group.agent.map { HTML($0) }), ("User", group.user.map { HTML($0) }),
             ("Namespace", HTML(entry.namespace)),
         ])
+    }
+
+    private var decision: HTML? {
+        let answers: [HTML] = entry.answers.map {
+            ConsoleParts.lines(HTML($0.result), ConsoleParts.quoted($0.justification))
+        }
+        return answers.isEmpty ? nil : HTML("div", [:], answers)
     }
 
     private var advice: HTML {
@@ -76,7 +95,9 @@ struct VerdictPage {
     }
 
     private func link(toTaskOf occurrence: VerdictOccurrence) -> HTML? {
-        group.task(of: occurrence).map { ConsoleParts.link($0, to: "/agenttask/\(entry.namespace)/\($0)") }
+        group.task(of: occurrence).map {
+            $0 == deletedTask ? HTML($0) : ConsoleParts.link($0, to: "/agenttask/\(entry.namespace)/\($0)")
+        }
     }
 
     private var repeats: HTML {

@@ -46,7 +46,6 @@ struct WritesPage {
             ]
         }
         let all = overview.all
-        let advice = overview.advice.map { " \($0)" }
         func tile(_ label: String, _ outcome: WriteOutcome, isAudited: Bool, tone: Tone) -> Tile? {
             let count = all.count(outcome, isAudited: isAudited)
             let isShown = count > 0 || all.counts.contains { $0.isAudited == isAudited }
@@ -61,7 +60,8 @@ struct WritesPage {
             tile("Denied", .denied, isAudited: false, tone: denied),
         ]
         return [
-            ConsoleParts.notice(.plain, HTML(overview.sentence + advice.joined())),
+            ConsoleParts.notice(
+                .plain, HTML(([overview.sentence] + overview.advice).map { HTML("div", [:], HTML($0)) })),
             Tile.row(tiles.compactMap(\.self)),
             overview.recent.isEmpty
                 ? "" : ConsoleParts.card("Writes that the policies did not allow", [list(overview.recent)]),
@@ -77,7 +77,9 @@ struct WritesPage {
             rows: entries.prefix(Self.maximumRows).map { entry in
                 let write: VerdictGroup = entry.group
                 return [
-                    ConsoleParts.link(write.summary, to: VerdictPage.address(of: entry)), VerdictPage.badge(write),
+                    ConsoleParts.link(write.summary, to: VerdictPage.address(of: entry)),
+                    ConsoleParts.lines(
+                        VerdictPage.badge(write), HTML(entry.answers.map(\.result).joined(separator: ", "))),
                     ConsoleParts.lines(HTML(write.agent ?? Self.short(write.user ?? "")), HTML(entry.namespace)),
                     ConsoleParts.lines(
                         ConsoleParts.time(write.lastAt, now: now),
@@ -86,7 +88,7 @@ struct WritesPage {
             })
         let rest: Int = entries.count - Self.maximumRows
         return HTML(
-            "div", [:],
+            "div", ["class": "linked"],
             [
                 table.html,
                 rest > 0
@@ -96,14 +98,14 @@ struct WritesPage {
     }
 
     private func table(_ title: String, _ groups: [WriteOverview.Group], selectedBy parameter: String) -> HTML {
-        ConsoleTable(
+        let table = ConsoleTable(
             caption: "Writes by \(title.lowercased())",
             columns: [.title(title)] + WriteOverview.columns.map { .number($0) },
             rows: groups.map { group in
                 [ConsoleParts.link(Self.short(group.name), to: address.with(parameter, group.name).text)]
                     + group.figures.map { HTML($0) }
-            }
-        ).html
+            })
+        return HTML("div", ["class": "linked"], table.html)
     }
 
     /// The prefix is the same for all service accounts, and would wrap in every row.

@@ -28,7 +28,8 @@ struct DecidedPlan: Sendable {
         guard !plans.isEmpty else {
             return [
                 ConsoleParts.empty(
-                    "No decisions yet", "Approved and denied plans are listed for as long as their objects exist.")
+                    "No decided plans",
+                    "A plan is listed for as long as its object exists. interlock history also lists deleted tasks.")
             ]
         }
         let sorted = plans.sorted {

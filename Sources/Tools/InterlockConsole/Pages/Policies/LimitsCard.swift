@@ -17,7 +17,11 @@ struct LimitsCard {
         let hasUse: Bool = rows.contains { $0.last != "" }
         let table: ConsoleTable = ConsoleTable(
             caption: "Limits", columns: [.title("Limit"), .prose(verb)] + (hasUse ? [.prose("Use")] : []), rows: rows)
-        return ConsoleParts.card("Limits", id: "limits", [table.html])
+        let note: HTML = ConsoleParts.quiet(
+            "Daily and monthly use counts the nodes and pods that run. A verdict also counts pods that have not started."
+        )
+        return ConsoleParts.card(
+            "Limits", id: "limits", [table.html, gauges.contains { $0.window != .hour } ? note : ""])
     }
 
     private static func field(of gauge: BudgetGauge) -> String {

@@ -9,16 +9,15 @@ struct StoppedChanges {
     private struct Row {
         let title: HTML
         let place: String
+        /// At the time of the change.
         let isEnforced: Bool
         let decision: Decision
         let reason: HTML
-        let at: Timestamp?
+        let at: Timestamp
         var count: Int = 1
 
-        var verb: String {
-            isEnforced
-                ? "stopped" : decision == .requireApproval ? "would have required approval" : "would have stopped"
-        }
+        var outcome: WriteOutcome { decision == .deny ? .denied : .approvalNeeded }
+        var result: String { outcome.result(isAudited: !isEnforced) }
     }
 
     static let period: Duration = .seconds(7 * 86_400)
@@ -29,32 +28,42 @@ struct StoppedChanges {
     private let rows: [Row]
     private let isCut: Bool
 
-    /// - Parameter verdicts: of the last `period`.
     init(policy: GuardPolicy, verdicts: [RecordedVerdicts.Entry], now: Timestamp) {
         self.policy = policy
         self.now = now
-        let recorded: [Row] = verdicts.compactMap { Self.row(of: $0, under: policy) }
+        let weekAgo: Timestamp = now + (.zero - Self.period)
+        // The record also has the verdicts of a deleted policy with the same name.
+        let start: Timestamp = max(
+            weekAgo, policy.metadata.creationTimestamp.flatMap(Timestamp.init(parsing:)) ?? weekAgo)
+        let recorded: [Row] = verdicts.compactMap { Self.row(of: $0, under: policy.metadata.name, since: start) }
         // The status also covers the time before the record began, and namespaces that the visitor cannot read.
-        rows = recorded.isEmpty ? policy.status.denials.map(Self.row) : recorded
-        isCut = recorded.isEmpty && rows.count >= PolicyDenial.maximumKept
+        let denials: [PolicyDenial] = policy.status.denials.filter { $0.at.map { $0 >= start } ?? false }
+        rows = recorded.isEmpty ? Self.rows(of: denials) : recorded
+        isCut = recorded.isEmpty && denials.count >= PolicyDenial.maximumKept
     }
 
     /// A built-in rule stops what an allow list does not cover, so it counts for the policy with that list.
-    private static func row(of entry: RecordedVerdicts.Entry, under policy: GuardPolicy) -> Row? {
-        let name: String = policy.metadata.name
-        let group: VerdictGroup = entry.group
+    private static func row(of entry: RecordedVerdicts.Entry, under name: String, since start: Timestamp) -> Row? {
+        // A user's decision follows a verdict that is listed already.
+        let group: VerdictGroup = entry.group.narrowed { $0.at >= start && $0.answers.isEmpty }
         let rules: [RuleVerdict] = group.rules.filter {
             $0.policy == name || ($0.policy == RuleName.baseline && group.policy == name)
         }
-        // A user's decision follows a verdict that is listed already.
-        guard group.occurrences.allSatisfy(\.answers.isEmpty), let rule = rules.max(by: { $0.decision < $1.decision })
-        else { return nil }
+        guard group.count > 0, let rule = rules.max(by: { $0.decision < $1.decision }) else { return nil }
         return Row(
             title: ConsoleParts.link(group.summary, to: VerdictPage.address(of: entry)),
             place: "\(group.kindName) in \(entry.namespace)",
-            isEnforced: !group.hasPassed && policy.spec.enforcement == .enforce, decision: rule.decision,
+            isEnforced: !group.hasPassed && !group.unenforcedPolicies.contains(rule.policy), decision: rule.decision,
             reason: ConsoleParts.lines(HTML(rule.kind == .highImpact ? group.cause : rule.message), HTML(rule.rule)),
             at: group.lastAt, count: group.count)
+    }
+
+    /// The status has an entry for each rule. A row has the strictest rule of one object.
+    private static func rows(of denials: [PolicyDenial]) -> [Row] {
+        let stopping: [PolicyDenial] = denials.filter { $0.decision >= .requireApproval }
+        return Dictionary(grouping: stopping) { [$0.kind, $0.namespace, $0.name] }.values
+            .compactMap { $0.max { $0.decision < $1.decision } }
+            .sorted { ($1.at?.microseconds ?? 0, $0.name) < ($0.at?.microseconds ?? 0, $1.name) }.map(row)
     }
 
     private static func row(of denial: PolicyDenial) -> Row {
@@ -64,17 +73,17 @@ struct StoppedChanges {
             title: path.map { ConsoleParts.link(denial.name, to: $0) } ?? HTML(denial.name),
             place: "\(denial.kind) in \(denial.namespace)",
             isEnforced: denial.enforcement == .enforce, decision: denial.decision,
-            reason: ConsoleParts.lines(HTML(denial.message), HTML(denial.rule)), at: denial.at)
+            reason: ConsoleParts.lines(HTML(denial.message), HTML(denial.rule)), at: denial.at ?? Timestamp(seconds: 0))
     }
 
-    /// Empty if there were none in the last seven days.
-    var cell: HTML {
-        let recent: [Row] = rows.filter { $0.at.map { now - $0 <= Self.period } ?? false }
-        guard !recent.isEmpty else { return "" }
-        let least: String = isCut && recent.count == rows.count ? "at least " : ""
-        let counts = Dictionary(recent.map { ($0.verb, $0.count) }, uniquingKeysWith: +).sorted { $0.key < $1.key }
-        return HTML(counts.map { HTML("div", [:], "\($0) \(least)\($1)") })
+    /// `Denied: 2`, for each result.
+    private var counts: [String] {
+        Dictionary(rows.map { ($0.result, $0.count) }, uniquingKeysWith: +).sorted { $0.key < $1.key }.map {
+            "\($0): \(isCut ? "at least " : "")\($1)"
+        }
     }
+
+    var cell: HTML { HTML(counts.map { HTML("div", [:], HTML($0)) }) }
 
     var card: HTML {
         guard !rows.isEmpty else {
@@ -84,18 +93,15 @@ struct StoppedChanges {
         let cells: [[HTML]] = rows.prefix(Self.maximumRows).map { row in
             [
                 ConsoleParts.lines(row.title, HTML(row.place + (row.count > 1 ? ", \(row.count) times" : ""))),
-                ConsoleParts.badge(row.verb, row.isEnforced ? .danger : .plain), row.reason,
-                row.at.map { ConsoleParts.time($0, now: now) } ?? "",
+                ConsoleParts.badge(row.result, row.isEnforced ? VerdictPage.tone(of: row.outcome) : .plain),
+                row.reason, ConsoleParts.time(row.at, now: now),
             ]
-        }
-        let titles: [(String, Int)] = [("Stopped", true), ("Would have stopped", false)].map { title, isEnforced in
-            (title, rows.filter { $0.isEnforced == isEnforced }.reduce(0) { $0 + $1.count })
         }
         let table = ConsoleTable(
             caption: "Changes that violated \(policy.metadata.name)",
-            columns: [.title("Change"), .short("Effect"), .prose("Reason"), .short("When")], rows: cells)
+            columns: [.title("Change"), .prose("Verdict"), .prose("Reason"), .short("When")], rows: cells)
         return ConsoleParts.card(
-            titles.filter { $0.1 > 0 }.map { "\($0) recently: \($1)" }.joined(separator: " · "), id: "stopped",
-            [table.html])
+            "Last 7 days", id: "stopped",
+            [ConsoleParts.values(counts), HTML("div", ["class": "linked"], table.html)])
     }
 }
