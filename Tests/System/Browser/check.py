@@ -179,7 +179,8 @@ def scan(place, _):
 def governed(place, _):
     with step("the company's nodes are not reported as ungoverned"):
         ledgers = json.loads(place.kubectl("get", "spendledgers", "-A", "-o", "json"))["items"]
-        assert ledgers and not any("ungoverned" in ledger["status"] for ledger in ledgers)
+        # On the last day of a month, the next one has a ledger without a status.
+        assert ledgers and not any("ungoverned" in ledger.get("status", {}) for ledger in ledgers)
         events = json.loads(place.kubectl("get", "events", "-A", "-o", "json"))["items"]
         assert not (found := [event for event in events if event["involvedObject"]["kind"] == "NodePool"]), found
 
