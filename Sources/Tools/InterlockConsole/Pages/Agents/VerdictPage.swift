@@ -33,6 +33,7 @@ struct VerdictPage {
         var page: ConsolePage = VerdictPage(entry: entry, now: visit.now, deletedTask: name).page
         page.content.insert(
             ConsoleParts.notice(.plain, "AgentTask \(name) was deleted. This is its latest recorded verdict."), at: 0)
+        page.section = .tasks
         page.status = 404
         return page
     }
@@ -103,10 +104,10 @@ struct VerdictPage {
     private var repeats: HTML {
         let shown: [VerdictOccurrence] = group.occurrences.suffix(Self.maximumRepeats).reversed()
         let rows: [[HTML]] = shown.map { occurrence in
-            [
-                ConsoleParts.lines(
-                    HTML(occurrence.name ?? NumberText.count(occurrence.count, "request")),
-                    link(toTaskOf: occurrence) ?? ""),
+            let name = HTML(occurrence.name ?? NumberText.count(occurrence.count, "request"))
+            let task: HTML? = link(toTaskOf: occurrence)
+            return [
+                group.source == .task ? task ?? name : ConsoleParts.lines(name, task ?? ""),
                 ConsoleParts.time(occurrence.at, now: now),
             ]
         }
