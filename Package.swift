@@ -9,11 +9,6 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
-/// `make test` optimises the modules in which tests compute for minutes. `quickly` marks those that take longer to optimise
-/// than their tests take to run; `make test-release` runs them as they are shipped.
-let isForTests = Context.environment["INTERLOCK_TESTS"] != nil
-let quickly = settings + (isForTests ? [.unsafeFlags(["-Onone"])] : [])
-
 let log: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let metrics: Target.Dependency = .product(name: "Metrics", package: "swift-metrics")
 let signals: Target.Dependency = .product(name: "UnixSignals", package: "swift-service-lifecycle")
@@ -41,7 +36,7 @@ enum Layer: String {
     case tools = "Tools"
     case system = "System"
 
-    func library(_ name: String, _ needs: [Target.Dependency] = [], settings: [SwiftSetting] = settings) -> Target {
+    func library(_ name: String, _ needs: [Target.Dependency] = []) -> Target {
         .target(name: name, dependencies: needs, path: "Sources/\(rawValue)/\(name)", swiftSettings: settings)
     }
 
@@ -53,7 +48,8 @@ enum Layer: String {
 
     func tests(_ name: String, _ needs: [Target.Dependency], exclude: [String] = []) -> Target {
         .testTarget(
-            name: name, dependencies: needs, path: "Tests/\(rawValue)/\(name)", exclude: exclude, swiftSettings: quickly
+            name: name, dependencies: needs, path: "Tests/\(rawValue)/\(name)", exclude: exclude,
+            swiftSettings: settings
         )
     }
 }
@@ -88,7 +84,7 @@ let package = Package(
         Layer.base.library("Protobuf"),
         Layer.base.library("Text"),
         Layer.base.library("Cryptography", ["COpenSSL"]),
-        Layer.base.library("HTML", ["Text"], settings: quickly),
+        Layer.base.library("HTML", ["Text"]),
         Layer.base.library("JSON", ["Text"]),
         Layer.base.library("TimeZones", ["Text"]),
         Layer.base.library("CEL", ["JSON", "Text", "TimeZones"]),
@@ -97,12 +93,12 @@ let package = Package(
 
         Layer.network.systemLibrary("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev", yum: "libcurl-devel"),
         Layer.network.systemLibrary("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", yum: "zlib-devel"),
-        Layer.network.library("MCP", ["JSON", "Text"], settings: quickly),
+        Layer.network.library("MCP", ["JSON", "Text"]),
         Layer.network.library("OpenTelemetry", ["JSON", "Protobuf", "Text"]),
         Layer.network.library("TLS", ["COpenSSL", nioCore]),
         Layer.network.library("HTTP", ["CCurl"]),
         Layer.network.library("HTTPServer", ["CZlib", "Text", "TLS", nioCore, nioHTTP1, nioPosix]),
-        Layer.network.library("AWS", ["Cryptography", "HTTP", "JSON", "Text"], settings: quickly),
+        Layer.network.library("AWS", ["Cryptography", "HTTP", "JSON", "Text"]),
         Layer.network.library("ObjectStorage", ["AWS", "Cryptography", "HTTP", "Text"]),
         Layer.network.library("Prometheus", ["AWS", "HTTP", "JSON", "Text"]),
 
@@ -121,8 +117,8 @@ let package = Package(
             ["HTTPServer", "JSON", "KubeClient", "KubeCore", "Text", deque, heap, lifecycle, log, metrics, signals]),
 
         Layer.domain.library("Evidence", ["Cryptography", "JSON", "KubeCore", "SSHSignature", "Text"]),
-        Layer.domain.library("InterlockAPI", ["JSON", "KubeCore", "Text"], settings: quickly),
-        Layer.domain.library("Findings", ["InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
+        Layer.domain.library("InterlockAPI", ["JSON", "KubeCore", "Text"]),
+        Layer.domain.library("Findings", ["InterlockAPI", "JSON", "KubeCore", "Text"]),
         Layer.domain.library(
             "Gate",
             [
@@ -130,33 +126,35 @@ let package = Package(
                 "Machines",
                 "SSHSignature", "Text", "TimeZones", "YAML", hashTree,
             ]),
-        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"], settings: quickly),
         Layer.domain.library(
-            "Differences", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text", "YAML"], settings: quickly),
+            "Planning", ["Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "Text"]),
+        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"]),
         Layer.domain.library(
-            "Previews", ["Differences", "Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries"], settings: quickly),
-        Layer.domain.library("Machines", ["CDataFiles", "InterlockAPI", "JSON", "KubeCEL", "Text"], settings: quickly),
-        Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"], settings: quickly),
+            "Differences", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text", "YAML"]),
+        Layer.domain.library(
+            "Previews", ["Differences", "Gate", "InterlockAPI", "JSON", "KubeCore", "Summaries"]),
+        Layer.domain.library("Machines", ["CDataFiles", "InterlockAPI", "JSON", "KubeCEL", "Text"]),
+        Layer.domain.library("Terraform", ["InterlockAPI", "JSON", "Machines", "Text", "YAML"]),
         Layer.domain.library(
             "Providers", ["Cryptography", "Gate", "InterlockAPI", "JSON", "KubeCore", "Machines", "Text"]),
 
         .target(name: "CManifests", path: "Sources/Operator/CManifests"),
         Layer.operator.library(
-            "ClusterAccess", ["Gate", "InterlockAPI", "JSON", "KubeClient", "KubeCore", "Providers"], settings: quickly),
+            "ClusterAccess", ["Gate", "InterlockAPI", "JSON", "KubeClient", "KubeCore", "Providers"]),
         Layer.operator.library(
             "Controllers",
             [
                 "AWS", "ClusterAccess", "Cryptography", "Evidence", "Findings", "Gate", "HTTP", "HTTPServer",
-                "InterlockAPI",
-                "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry", "Previews",
-                "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", "YAML", lifecycle, log, metrics,
-            ], settings: quickly),
+                "InterlockAPI", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
+                "Planning", "Previews", "Prometheus", "Providers", "SSHSignature", "Summaries", "Text", "YAML",
+                lifecycle, log, metrics,
+            ]),
         Layer.operator.library(
             "Kueue",
             [
                 "Cryptography", "Gate", "InterlockAPI", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Text",
                 lifecycle, log,
-            ], settings: quickly),
+            ]),
 
         Layer.testing.library(
             "Simulations",
@@ -177,21 +175,26 @@ let package = Package(
                 "ClusterAccess", "CManifests", "Cryptography", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer",
                 "InterlockAPI", "JSON", "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "OpenTelemetry", "Programs",
                 "Providers", "SSHSignature", "Summaries", "Text", "YAML", system,
-            ], settings: quickly),
+            ]),
         Layer.tools.library(
             "InterlockReports",
             [
                 "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON", "KubeCore",
                 "KubeRuntime", "Previews", "Summaries", "Text", "YAML",
-            ], settings: quickly),
+            ]),
         Layer.tools.library(
             "InterlockCheck",
             [
-                "Controllers", "DevCluster", "Differences", "Evidence", "Findings", "Gate", "InterlockAPI",
-                "InterlockClient",
-                "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Previews", "Summaries", "Terraform",
-                "Text", "YAML",
-            ], settings: quickly),
+                "DevCluster", "Differences", "Evidence", "Findings", "Gate", "InterlockAPI", "InterlockClient",
+                "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Planning", "Previews", "Summaries",
+                "Terraform", "Text", "YAML",
+            ]),
+        Layer.tools.library(
+            "InterlockPlan",
+            [
+                "Controllers", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient", "JSON", "KubeCore",
+                "Planning", "Previews",
+            ]),
         .target(
             name: "CConsoleFiles", path: "Sources/Tools/CConsoleFiles", exclude: ["console.js", "icon.svg", "style"]),
         Layer.tools.library(
@@ -200,46 +203,44 @@ let package = Package(
                 "CConsoleFiles", "Cryptography", "Differences", "Evidence", "Gate", "HTML", "HTTPServer",
                 "InterlockAPI", "InterlockClient", "InterlockReports", "JSON", "KubeClient", "KubeCore", "KubeRuntime",
                 "Programs", "Providers", "Summaries", "Text", "YAML",
-            ], settings: quickly),
+            ]),
         Layer.tools.library(
             "InterlockDemo",
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "HTTPServer", "InterlockAPI",
                 "InterlockClient", "InterlockConsole", "InterlockReports", "JSON", "KubeClient", "KubeCore",
                 "KubeRuntime", "Programs", "Providers", "Simulations", "SSHSignature", "YAML", log,
-            ], settings: quickly),
+            ]),
         Layer.tools.library(
             "InterlockAgentTools",
             [
                 "ClusterAccess", "Controllers", "Cryptography", "DevCluster", "Differences", "Gate", "HTTP",
-                "HTTPServer",
-                "InterlockAPI",
-                "InterlockCheck", "InterlockClient", "InterlockReports", "JSON", "KubeCEL", "KubeClient", "KubeCore",
-                "KubeRuntime", "MCP", "Previews", "Summaries", "Text", system,
-            ], settings: quickly),
+                "HTTPServer", "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockPlan", "InterlockReports",
+                "JSON", "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "MCP", "Planning", "Previews", "Summaries",
+                "Text", system,
+            ]),
         Layer.tools.library(
             "InterlockPrices",
             [
                 "CDataFiles", "DevCluster", "Gate", "HTTP", "InterlockAPI", "InterlockCheck", "InterlockClient",
                 "InterlockReports", "JSON", "KubeCEL", "KubeCore", "Machines", "Text", "YAML", system,
-            ], settings: quickly),
+            ]),
         Layer.tools.library(
             "InterlockScan",
             [
                 "CDataFiles", "DevCluster", "Gate", "HTML", "InterlockAPI", "InterlockCheck", "InterlockClient",
                 "InterlockPrices", "InterlockReports", "JSON", "KubeClient", "KubeCore", "Machines", "Providers",
                 "Text", "YAML",
-            ], settings: quickly),
+            ]),
         .executableTarget(
             name: "interlock",
             dependencies: [
                 "AWS", "Controllers", "DevCluster", "Differences", "Evidence", "Gate", "HTTP", "HTTPServer",
-                "InterlockAgentTools",
-                "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockDemo",
-                "InterlockPrices", "InterlockReports", "InterlockScan", "JSON", "KubeCEL", "KubeClient", "KubeCore",
-                "KubeRuntime", "Kueue", "Machines", "ObjectStorage", "SSHSignature", "Summaries", "Text", "YAML",
-                arguments, lifecycle, log, metrics,
-            ], path: "Sources/Tools/interlock", swiftSettings: quickly),
+                "InterlockAgentTools", "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockConsole",
+                "InterlockDemo", "InterlockPlan", "InterlockPrices", "InterlockReports", "InterlockScan", "JSON",
+                "KubeCEL", "KubeClient", "KubeCore", "KubeRuntime", "Kueue", "Machines", "ObjectStorage", "Planning",
+                "SSHSignature", "Summaries", "Text", "YAML", arguments, lifecycle, log, metrics,
+            ], path: "Sources/Tools/interlock", swiftSettings: settings),
 
         .executableTarget(
             name: "interlock-bench",
@@ -248,17 +249,17 @@ let package = Package(
                 "InterlockAPI", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs",
                 "Providers", "SSHSignature",
                 arguments, log,
-            ], path: "Benchmarks", exclude: ["Twin", "record.py", "writes.py"], swiftSettings: quickly),
+            ], path: "Benchmarks", exclude: ["Twin", "record.py", "writes.py"], swiftSettings: settings),
         .executableTarget(
             name: "bench-twin", dependencies: ["InterlockAPI", "JSON", "KubeClient", "KubeCore", "KubeRuntime", log],
-            path: "Benchmarks/Twin", swiftSettings: quickly),
+            path: "Benchmarks/Twin", swiftSettings: settings),
         .target(
             name: "FuzzTargets", dependencies: ["CEL", "JSON", "KubeCEL", "SSHSignature", "YAML"],
             path: "Tests/System/Fuzz/Targets", swiftSettings: settings),
         .executableTarget(
             name: "interlock-fuzz", dependencies: ["FuzzTargets", arguments], path: "Tests/System/Fuzz/Command",
-            swiftSettings: quickly),
-        .target(name: "RepositoryRoot", path: "Tests/Support/RepositoryRoot", swiftSettings: quickly),
+            swiftSettings: settings),
+        .target(name: "RepositoryRoot", path: "Tests/Support/RepositoryRoot", swiftSettings: settings),
         .target(name: "Seeds", dependencies: ["JSON"], path: "Tests/Support/Seeds", swiftSettings: settings),
         // A test target, because it uses what only tests may see.
         .testTarget(
@@ -266,7 +267,7 @@ let package = Package(
             dependencies: [
                 "InterlockAPI", "InterlockCheck", "InterlockClient", "InterlockReports", "InterlockTestKit", "JSON",
                 "KubeCore",
-            ], path: "Tests/Support/ToolFixtures", swiftSettings: quickly),
+            ], path: "Tests/Support/ToolFixtures", swiftSettings: settings),
 
         Layer.base.tests("CELTests", ["CEL", "JSON", "RepositoryRoot"]),
         Layer.base.tests("CryptographyTests", ["Cryptography"]),
@@ -287,8 +288,8 @@ let package = Package(
         Layer.kubernetes.tests(
             "DevClusterTests",
             [
-                "CEL", "DevCluster", "HTTP", "HTTPServer", "InterlockTestKit", "JSON", "KubeCEL", "KubeCore",
-                "RepositoryRoot", "Seeds", "Text", "YAML",
+                "CEL", "DevCluster", "HTTP", "HTTPServer", "JSON", "KubeCEL", "KubeCore", "Programs", "RepositoryRoot",
+                "Seeds", "Text", "YAML",
             ]),
         Layer.kubernetes.tests("KubeCELTests", ["CEL", "JSON", "KubeCEL"]),
         Layer.kubernetes.tests("KubeClientTests", ["HTTP", "HTTPServer", "JSON", "KubeClient", "KubeCore", "Text"]),
@@ -324,10 +325,9 @@ let package = Package(
             "ControllersTests",
             [
                 "Controllers", "Cryptography", "DevCluster", "Evidence", "Gate", "HTTP", "HTTPServer", "InterlockAPI",
-                "InterlockCheck",
                 "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ObjectStorage", "OpenTelemetry",
-                "Previews", "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations", "SSHSignature",
-                "Summaries", "Text", "ToolFixtures", "YAML", lifecycle, log, metrics,
+                "Planning", "Previews", "Prometheus", "Providers", "RepositoryRoot", "Seeds", "Simulations",
+                "SSHSignature", "Summaries", "Text", "YAML", lifecycle, log, metrics,
             ], exclude: ["Released/Fixtures"]),
         Layer.operator.tests("KueueTests", ["Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "Kueue", "Seeds"]),
         Layer.testing.tests(
@@ -353,8 +353,8 @@ let package = Package(
             "InterlockCheckTests",
             [
                 "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient",
-                "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Previews",
-                "RepositoryRoot", "Seeds", "Summaries", "ToolFixtures", "YAML",
+                "InterlockPlan", "InterlockReports", "InterlockTestKit", "JSON", "KubeClient", "KubeCore",
+                "KubeRuntime", "Previews", "RepositoryRoot", "Seeds", "Summaries", "ToolFixtures", "YAML",
             ]),
         Layer.tools.tests(
             "InterlockClientTests",
@@ -388,10 +388,16 @@ let package = Package(
         Layer.tools.tests(
             "InterlockScanTests",
             [
-                "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck",
-                "InterlockClient",
+                "Controllers", "DevCluster", "Gate", "InterlockAPI", "InterlockCheck", "InterlockClient",
                 "InterlockReports", "InterlockScan", "InterlockTestKit", "JSON", "KubeClient", "KubeCore",
-                "KubeRuntime", "Machines", "Providers", "Simulations", "YAML",
+                "KubeRuntime", "Machines", "Planning", "Providers", "Simulations", "YAML",
+            ]),
+        Layer.system.tests(
+            "IntegrationTests",
+            [
+                "ClusterAccess", "Controllers", "ControllersTests", "DevCluster", "Gate", "HTTPServer", "InterlockAPI",
+                "InterlockCheck", "InterlockClient", "InterlockConsole", "InterlockReports", "InterlockTestKit", "JSON",
+                "KubeClient", "KubeCore", "Previews", "Providers", "ToolFixtures",
             ]),
         Layer.system.tests(
             "Contract",
@@ -411,7 +417,7 @@ let package = Package(
         Layer.system.tests(
             "GitOpsTests", ["CEL", "Controllers", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot", "YAML"]),
         .testTarget(
-            name: "FuzzTests", dependencies: ["FuzzTargets"], path: "Tests/System/Fuzz/Tests", swiftSettings: quickly),
+            name: "FuzzTests", dependencies: ["FuzzTargets"], path: "Tests/System/Fuzz/Tests", swiftSettings: settings),
     ],
     swiftLanguageModes: [.v6]
 )
@@ -422,4 +428,30 @@ if let names = Context.environment["INTERLOCK_TEST_TARGETS"]?.split(separator: "
         if case .byNameItem(let name, _) = dependency { name } else { nil }
     }
     package.targets.removeAll { $0.isTest && !names.contains($0.name) && !needed.contains($0.name) }
+}
+
+// The development build, which all of `make build`, `make demo` and `make test` share, compiles each module in one of three ways.
+// docs/decisions/0028 gives the reasons.
+if Context.environment["INTERLOCK_DEVELOPMENT_BUILD"] != nil {
+    // These are large and change often, so an edit recompiles only the files that it affects.
+    let incremental: Set<String> = ["Controllers", "ControllersTests", "Gate", "GateTests"]
+    // These rarely change, and the tests spend most of their time in them.
+    let optimized: Set<String> = [
+        "CEL", "Cryptography", "DevCluster", "FuzzTargets", "HTTP", "HTTPServer", "JSON", "KubeCEL", "KubeClient",
+        "KubeCore", "KubeRuntime", "Protobuf", "Seeds", "SSHSignature", "Text", "TimeZones", "YAML",
+    ]
+    // Compiling a module as a whole takes half the time of compiling each file. The threads keep one object for each file,
+    // which SwiftPM expects.
+    let wholeModule: [String] = [
+        "-whole-module-optimization", "-disable-batch-mode", "-no-emit-module-separately-wmo", "-num-threads", "2",
+    ]
+    // Each batch of files repeats the work on the declarations of the whole module, so a few large ones are faster.
+    let batches: [String] = ["-driver-batch-size-limit", "150"]
+    for target in package.targets {
+        var flags: [String] = incremental.contains(target.name) ? batches : wholeModule
+        if optimized.contains(target.name) { flags.append("-O") }
+        target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: .debug)))
+        // They hold the optimized code to a smaller stack.
+        if target.name == "CELTests" { target.swiftSettings?.append(.define("OPTIMIZED_CEL")) }
+    }
 }

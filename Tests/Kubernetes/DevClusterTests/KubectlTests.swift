@@ -1,8 +1,8 @@
 import DevCluster
 import Foundation
 import HTTP
-import InterlockTestKit
 import JSON
+import Programs
 import Testing
 
 /// Tests kubectl if it is installed, and always the requests that it sends.
@@ -92,8 +92,10 @@ struct KubectlTests {
 
     /// Standard output and standard error of one run.
     private static func run(_ program: URL, _ arguments: [String]) async throws -> String {
-        let outcome = try await Command.run(
-            program.path, arguments, environment: ProcessInfo.processInfo.environment)
-        return outcome.output + outcome.errors
+        let outcome = try await BoundedProgram(
+            path: program.path, arguments: arguments, environment: ProcessInfo.processInfo.environment, timeLimit: nil,
+            outputLimit: 1 << 20, errorLimit: 1 << 20
+        ).run()
+        return String(decoding: outcome.output + outcome.errors, as: UTF8.self)
     }
 }

@@ -1,5 +1,6 @@
 import DevCluster
 import InterlockAPI
+import InterlockPlan
 import InterlockTestKit
 import JSON
 import KubeClient

@@ -3,6 +3,7 @@ import DevCluster
 import FoundationEssentials
 import Gate
 import InterlockAPI
+import InterlockPlan
 import InterlockTestKit
 import JSON
 import KubeClient

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Which changes cause which objects to be reconciled.
 extension Controllers {

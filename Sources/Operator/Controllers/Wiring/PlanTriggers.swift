@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Determines which open tasks a change affects. Each rule lists what is known to be irrelevant, so a new field
 /// triggers replanning until it is listed. See `docs/decisions/0043`.

@@ -2,6 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Determines which objects to reconcile when a task that changes them makes progress, and vice versa.
 ///

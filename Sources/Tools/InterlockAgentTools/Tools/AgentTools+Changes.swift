@@ -2,6 +2,7 @@ import Controllers
 import InterlockAPI
 import InterlockCheck
 import InterlockClient
+import InterlockPlan
 import JSON
 import KubeClient
 import KubeCore

@@ -3,11 +3,13 @@ import Gate
 import InterlockAPI
 import InterlockCheck
 import InterlockClient
+import InterlockPlan
 import InterlockReports
 import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension AgentTools {
     static let priceShape = Shape<[PriceBook]>([.always("priceBooks", "The price lists.") { $0.map(\.spec) }])

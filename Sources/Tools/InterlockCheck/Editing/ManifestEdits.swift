@@ -1,8 +1,8 @@
-import Controllers
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 /// Changes to objects in manifest files. Nothing is written before `write`.
 package struct ManifestEdits {

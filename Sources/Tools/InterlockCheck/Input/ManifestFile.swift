@@ -79,7 +79,7 @@ extension ManifestObject {
     }
 
     /// An error with the position of the field.
-    func error(at field: String, _ message: String) -> ClientError {
+    package func error(at field: String, _ message: String) -> ClientError {
         ClientError(.invalid, "\(place(of: field).description): \(message)")
     }
 }

@@ -3,7 +3,7 @@ import YAML
 
 /// One object of a file: a document, or an item of a list. It knows its lines.
 package struct ManifestObject: Sendable {
-    var value: JSONValue
+    package var value: JSONValue
     let source: SourceText
     private let document: YAMLDocument
     /// The position of the object in its document.

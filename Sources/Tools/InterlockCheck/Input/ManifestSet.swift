@@ -39,7 +39,7 @@ package struct ManifestSet {
     /// Objects of other kinds by namespace, such as the Deployment that a task changes.
     private(set) var others: [String: [JSONValue]] = [:]
     /// Those of them that the user gave to have them checked.
-    private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
+    package private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
     /// The same, with those that have no name.
     private(set) var foreign: [(object: ManifestObject, namespace: String)] = []
     /// The objects that are skipped whatever the policies are.
@@ -272,7 +272,7 @@ package struct ManifestSet {
 
 extension ManifestSet.Subject {
     /// As in `GPUNodePool checkout-dev/l4`.
-    var title: String { "\(kind) \(key)" }
+    package var title: String { "\(kind) \(key)" }
 }
 
 extension JSONValue {

@@ -1,10 +1,10 @@
-import Controllers
 import DevCluster
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 extension CheckJudge {
     /// The targets of a task, from the files and the cluster. Those that are unknown or invalid are reported.

@@ -1,9 +1,9 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 /// Runs the gate for all changes of the input, one after the other. Each change assumes that the earlier ones were applied,
 /// unless they were denied.

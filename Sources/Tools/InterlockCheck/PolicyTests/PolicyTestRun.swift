@@ -1,9 +1,9 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 /// Runs the cases of a file through the gate.
 package struct PolicyTestRun {

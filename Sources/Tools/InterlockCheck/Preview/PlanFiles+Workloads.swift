@@ -1,4 +1,3 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
@@ -6,29 +5,19 @@ import KubeCore
 import Previews
 
 extension PlanFiles {
-    /// What the controller would decide about a task that applies each workload of the files.
-    ///
-    /// It needs no dry run, and so no right to write the workloads.
-    ///
-    /// - Parameters:
-    ///   - isNamespaceAssumed: whether the user did not name the session's namespace.
-    ///   - onNote: is called with what was skipped, and with what the verdicts may miss.
-    /// - Throws: if a workload was skipped by mistake.
-    package func workloadPreviews(
-        in session: ClusterSession, isNamespaceAssumed: Bool, for requester: PlanPreviewer.Requester, at now: Timestamp,
-        onNote: (String) -> Void
-    ) async throws -> [PlanPreview] {
-        guard !others.isEmpty else { return [] }
-        var set = ManifestSet(defaultNamespace: session.namespace)
+    /// The objects of other kinds, as the input of a check.
+    package func workloads(in namespace: String) -> ManifestSet {
+        var set = ManifestSet(defaultNamespace: namespace)
         for object in others { set.addOther(object, for: .subjects) }
-        let live = try await LiveSide.read(session, for: set)
-        var settings = CheckSettings(now: now)
-        (settings.namespace, settings.explains) = (session.namespace, true)
-        settings.isNamespaceAssumed = isNamespaceAssumed
-        switch requester {
-        case .caller(let user): settings.requester = user
-        case .other(let user, let groups): (settings.requester, settings.groups) = (user, groups)
-        }
+        return set
+    }
+
+    /// The verdict on each workload of `set`. Throws if one was skipped by mistake.
+    ///
+    /// - Parameter onNote: is called with what was skipped, and with what the verdicts may miss.
+    package static func previews(
+        of set: ManifestSet, live: LiveSide, settings: CheckSettings, onNote: (String) -> Void
+    ) throws -> [PlanPreview] {
         var judge = CheckJudge(set, live: live, settings: settings)
         let changes = judge.judgeAll()
         if let caveat = live.caveat, !changes.isEmpty { onNote("interlock: warning: \(caveat)") }
@@ -36,7 +25,7 @@ extension PlanFiles {
         let skipped: [CheckFinding] = judge.findingsOfSkipped()
         if let mistake = skipped.first(where: { $0.level == .invalid }) { throw ClientError(finding: mistake) }
         for finding in skipped { onNote(finding.line) }
-        return changes.map { PlanPreview($0, at: now) }
+        return changes.map { PlanPreview($0, at: settings.now) }
     }
 }
 

@@ -1,10 +1,9 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
-import Previews
+import Planning
 
 /// The tasks, pools and agents in the files of `plan`, or their policies.
 package struct PlanFiles: Sendable {
@@ -70,46 +69,15 @@ package struct PlanFiles: Sendable {
         }
     }
 
-    /// What the controller would do with each object.
-    ///
-    /// - Parameters:
-    ///   - admission: the admission policies that the controller needs, for its namespace.
-    ///   - onCaveat: is called with what the verdicts may miss, because the user may not read it.
-    package func previews(
-        in session: ClusterSession, for requester: PlanPreviewer.Requester,
-        expecting admission: (String) throws -> ExpectedAdmission, onCaveat: @Sendable (String) -> Void
-    ) async throws -> [PlanPreview] {
-        let namespace = session.namespace
-        let controller = try await session.namespaceOfController()
-        return try await PlanPreviewer.run(
-            client: session.client, requester: requester, expected: try admission(controller), namespace: controller,
-            within: session.onlyNamespace(
-                among: objects.map { $0.value[path: "metadata", "namespace"]?.stringValue ?? namespace })
-        ) { previewer in
-            if let caveat = previewer.caveat { onCaveat(caveat) }
-            var previews: [PlanPreview] = []
-            for object in objects {
-                previews.append(try await Self.preview(object, by: previewer, defaultNamespace: namespace))
-            }
-            return previews
+    /// Throws the first error of a policy: enforced, it would block all that it matches.
+    static func policies(in texts: [SourceText]) throws -> [GuardPolicy] {
+        var set = ManifestSet(defaultNamespace: "default")
+        set.add(texts, for: .policies)
+        if let finding = set.findings.first(where: { $0.level == .invalid }) {
+            throw ClientError(finding: finding)
         }
-    }
-
-    private static func preview(
-        _ object: ManifestObject, by previewer: PlanPreviewer, defaultNamespace: String
-    ) async throws -> PlanPreview {
-        var value = object.value
-        if value[path: "metadata", "namespace"] == nil {
-            value["metadata"]?["namespace"] = .string(defaultNamespace)
-        }
-        do {
-            return try await previewer.preview(value)
-        } catch let failure as DecodingFailure {
-            throw object.error(at: failure.field, failure.description)
-        } catch let status as Status {
-            // The first cause names a field, which has a position in the file.
-            let field = status.details?.causes.first?.field ?? ""
-            throw object.error(at: field, APIErrorMessage.dryRunDenial(status) ?? "\(status)")
+        return set.policies.compactMap { policy in
+            policy.spec.map { GuardPolicy(metadata: ObjectMeta(name: policy.name), spec: $0) }
         }
     }
 }

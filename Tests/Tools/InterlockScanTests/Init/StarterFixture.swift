@@ -5,6 +5,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Machines
+import Planning
 import Testing
 import YAML
 

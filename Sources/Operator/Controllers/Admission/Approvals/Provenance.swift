@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// The requester of an object's change, the authors of its approvals, and the proof that the status must store.
 ///

@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// Pending edits by a GitOps sync account, which carry no author annotations.
 ///

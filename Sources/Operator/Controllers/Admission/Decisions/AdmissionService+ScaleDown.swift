@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension AdmissionService {
     /// The requester of scale-downs.

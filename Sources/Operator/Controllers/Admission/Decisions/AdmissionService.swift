@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Re-evaluates changes that were already admitted against the current policies. `AdmissionPipeline` does the
 /// admitting.

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 /// Counts the tasks of an agent, and makes the agent wait where a policy's `autonomy` limits them.

@@ -3,6 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 
 /// Finds the review that another approver must give after each break-glass, and sends reminders while it is missing.
 struct BreakGlassReviewer: Sendable {

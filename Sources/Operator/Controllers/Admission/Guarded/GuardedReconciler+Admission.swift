@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension GuardedReconciler {
     /// Submits a direct edit for admission, and records the result.

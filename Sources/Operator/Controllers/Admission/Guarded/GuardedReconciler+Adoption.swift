@@ -3,6 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 import Providers
 
 extension GuardedReconciler {

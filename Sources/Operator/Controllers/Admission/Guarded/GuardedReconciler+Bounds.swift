@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension GuardedReconciler {
     /// Sets a condition if the current policies would deny the admitted spec. The spec stays in effect, because it may

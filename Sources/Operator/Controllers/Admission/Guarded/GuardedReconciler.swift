@@ -3,6 +3,7 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 import Providers
 
 /// Keeps the admitted spec of an object in effect, and asks the gate if the object's own spec differs from it. See

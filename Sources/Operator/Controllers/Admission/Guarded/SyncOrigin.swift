@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// Determines whether a GitOps tool made a direct edit, and from which commit. Objects without such a tool's labels or

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// Whether an admitted task wrote a spec. The object then adopts the spec without asking the gate for approvals again.
 ///

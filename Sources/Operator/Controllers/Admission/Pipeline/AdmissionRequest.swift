@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// The kinds of things that are admitted.
 enum AdmissionSubject: String, Sendable, CaseIterable {

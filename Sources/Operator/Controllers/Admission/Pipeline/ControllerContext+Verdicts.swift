@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Summaries
 
 /// Puts the verdicts on tasks and edits into the record. `WriteJudge` records a direct write when its outcome is known.

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension ApprovalVerifier {
     /// The agent that pays for the calls of a task; nil unless the requester is proven, and may act as this agent.

@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Summaries
 
 extension GuardedResource {

@@ -6,6 +6,7 @@ import KubeCore
 import KubeRuntime
 import Logging
 import Metrics
+import Planning
 import Previews
 import Providers
 

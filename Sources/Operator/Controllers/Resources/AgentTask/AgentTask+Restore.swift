@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// A task that was created from a backup. It may have run after the backup was taken, so it never continues on its own.
 extension AgentTask {

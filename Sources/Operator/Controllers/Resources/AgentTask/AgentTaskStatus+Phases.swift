@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 extension AgentTaskStatus {
     static func progress(of phase: TaskPhase) -> ReadyState.Progress {

@@ -32,10 +32,6 @@ public struct ProposedTask: Sendable {
         return ObjectKey(namespace: task.namespace, name: String(task.name.dropLast(suffix.count)))
     }
 
-    static func missing(for task: AgentTask) -> String {
-        "the task has no changes yet; its agent can propose them with interlock propose --task \(task.metadata.name)"
-    }
-
     func follow(_ earlier: AgentTaskStatus, generation: Int, now: Timestamp) -> TaskReconciler.Update {
         var status = earlier
         let state = phase?.rawValue ?? TaskPhase.planning.rawValue

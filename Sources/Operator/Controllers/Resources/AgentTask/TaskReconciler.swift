@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 /// Reconciles an AgentTask: reads it, does the next action, and writes its status once.

@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// The writes that an agent makes under a grant. See `docs/decisions/0046`.

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Logging
+import Planning
 
 /// Evaluates a write that an agent sends to the API server, using the pipeline that admits tasks. See
 /// `docs/decisions/0045`.

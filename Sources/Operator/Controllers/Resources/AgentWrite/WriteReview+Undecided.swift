@@ -2,6 +2,7 @@ import Findings
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// Answers from the review alone, for a write that cannot be read or judged.
 extension WriteReview {

@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// The user of a direct write, and the agent that it acts as.
 struct WriteSender: Sendable {

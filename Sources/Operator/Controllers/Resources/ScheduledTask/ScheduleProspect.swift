@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// Finds why the tasks of a schedule are denied whenever they are due.
 ///

@@ -4,6 +4,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 /// Reads the workload of one lease, and carries out a `LeaseStep` on it. It only ever shrinks or stops that workload.

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension ClusterCache {
     /// Runs every cache until the service group shuts down or the task is cancelled.
@@ -85,4 +86,10 @@ extension ClusterCache {
 
 extension Store {
     var keys: [ObjectKey] { objects.map(\.key) }
+}
+
+extension ClusterCache {
+    func planner(in namespace: String) -> Planner {
+        Planner(namespace: namespace, labels: labels(ofNamespace: namespace))
+    }
 }

@@ -2,6 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Indexes of the task cache. None decodes a task, and only the last two contain tasks that have ended.
 enum TaskIndex {

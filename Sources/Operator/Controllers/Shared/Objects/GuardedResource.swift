@@ -3,26 +3,16 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
-import Providers
+import Planning
 
 /// A resource whose spec takes effect only when it is admitted.
-protocol GuardedResource: CustomResource where Status: GuardedStatus, Status.Admitted == Spec {
-    static var targetKind: TargetKind { get }
-    /// Messages about parts of the spec that this version does not support.
-    var unavailableParts: [String] { get }
+protocol GuardedResource: PlannedResource where Status: GuardedStatus {
     /// The audit events that are specific to this kind of object.
     func ownActs(now: Timestamp) -> [JournalEntry]
 }
 
-extension GPUNodePool: GuardedResource {
-    static var targetKind: TargetKind { .gpuNodePool }
-    var unavailableParts: [String] { spec.unavailableParts }
-}
-
-extension AgentConfig: GuardedResource {
-    static var targetKind: TargetKind { .agentConfig }
-    var unavailableParts: [String] { spec.unavailableParts }
-}
+extension GPUNodePool: GuardedResource {}
+extension AgentConfig: GuardedResource {}
 
 extension TargetKind {
     /// Nil for other kinds than Interlock's own in the cluster: the API server has to be asked for their resource.

@@ -4,7 +4,6 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
         case statusCannotBeWritten
         case outdatedRead(String)
         case outdatedPolicies
-        case undecodable(String)
         case blocked(String)
         case notAdmitting(String)
         case stopped
@@ -18,8 +17,6 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
     static func outdatedRead(_ object: String) -> ControllerError { ControllerError(code: .outdatedRead(object)) }
     /// The cache lacks the newest version of a policy.
     static let outdatedPolicies = ControllerError(code: .outdatedPolicies)
-    /// The API server's answer is not an object of the requested kind.
-    static func undecodable(_ message: String) -> ControllerError { ControllerError(code: .undecodable(message)) }
     /// Nothing can be admitted now.
     static func blocked(_ message: String) -> ControllerError { ControllerError(code: .blocked(message)) }
     /// A process without the role `admitting` was about to admit something, which is a bug.
@@ -32,7 +29,7 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
             "the status contains a null, which cannot be written; remove null fields from the object's spec"
         case .outdatedRead(let object): "\(object) changed during reconciliation; the controller will retry"
         case .outdatedPolicies: "a GuardPolicy has just changed; nothing is written until the controller has read it"
-        case .undecodable(let message), .blocked(let message): message
+        case .blocked(let message): message
         case .notAdmitting(let object):
             "this process must not admit \(object); nothing was written"
         case .stopped: "the controller is stopping"
@@ -50,7 +47,6 @@ public struct ControllerError: Error, Sendable, Hashable, CustomStringConvertibl
         switch code {
         case .statusCannotBeWritten: "status"
         case .outdatedRead, .outdatedPolicies: "outdated"
-        case .undecodable: "undecodable"
         case .blocked: "blocked"
         case .notAdmitting: "not-admitting"
         case .stopped: "stopped"

@@ -1,9 +1,9 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 /// Who asks, where, and as which agents: all that policies can match before there is a change.
 struct Standing: Sendable {

@@ -4,10 +4,12 @@ import Gate
 import InterlockAPI
 import InterlockCheck
 import InterlockClient
+import InterlockPlan
 import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Planning
 import Previews
 
 /// Works out what a task would do to its targets, for an agent that may not try that in a dry run.

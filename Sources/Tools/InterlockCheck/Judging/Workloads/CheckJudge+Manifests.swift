@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// Judges the workloads in the files as it would a task that makes the same change.
 extension CheckJudge {

@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// Says why each object was not judged. If the reason is a mistake in the input, the check fails.
 extension CheckJudge {

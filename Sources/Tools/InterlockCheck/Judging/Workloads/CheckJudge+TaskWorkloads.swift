@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
+import Planning
 
 extension CheckJudge {
     /// A file replaces the cluster's object of the same name.

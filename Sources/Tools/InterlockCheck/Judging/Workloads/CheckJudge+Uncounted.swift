@@ -1,9 +1,9 @@
-import Controllers
 import Gate
 import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import Planning
 
 /// Reports the objects that request GPUs and that no policy has judged, so that skipping them does not look like a pass.
 extension CheckJudge {

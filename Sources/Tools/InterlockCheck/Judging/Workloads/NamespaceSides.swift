@@ -1,8 +1,8 @@
-import Controllers
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// The objects of other kinds in one namespace, before and after the change that a check is about.
 struct NamespaceSides {

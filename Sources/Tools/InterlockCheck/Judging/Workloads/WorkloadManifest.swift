@@ -1,12 +1,12 @@
-import Controllers
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// A workload in the files of a check, of a kind that a policy names.
-struct WorkloadManifest {
-    let namespace: String
+package struct WorkloadManifest {
+    package let namespace: String
     let target: ChangeTarget
     /// Where a finding points: at the workload, or at its autoscaler if the files have only that.
     let object: ManifestObject
@@ -16,7 +16,7 @@ struct WorkloadManifest {
     var title: String { "\(target.kind.rawValue) \(namespace)/\(target.name)" }
 
     /// The change of a task that writes the manifest.
-    var asChange: TaskChange {
+    package var asChange: TaskChange {
         var change = TaskChange()
         (change.name, change.target) = ("spec", target)
         change.spec = object.kind == target.kind.name ? object.value["spec"]?.objectValue : nil
@@ -29,7 +29,7 @@ struct WorkloadManifest {
     }
 
     /// Each workload once. Those that a task of the files changes are that task's starting point, and are left out.
-    static func all(in set: ManifestSet, under policies: PolicySet) -> [WorkloadManifest] {
+    package static func all(in set: ManifestSet, under policies: PolicySet) -> [WorkloadManifest] {
         var seen = Set(targetsOfTasks(in: set, policies.workloadKinds))
         let named = Set(policies.policies.flatMap(\.namedKinds))
         let own = set.candidates.map {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import InterlockCheck
 import InterlockClient
+import InterlockPlan
 import InterlockReports
 import KubeRuntime
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import Controllers
 import InterlockCheck
 import InterlockClient
+import InterlockPlan
 import InterlockReports
 import JSON
 import KubeCore

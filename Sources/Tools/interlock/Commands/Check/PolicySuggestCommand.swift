@@ -6,6 +6,7 @@ import InterlockClient
 import InterlockReports
 import JSON
 import KubeCore
+import Planning
 
 struct PolicySuggestCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Controllers
 @testable import Gate
+@testable import Planning
 
 /// There are more objects than a cache keeps decoded, so the tests can count how many are decoded.
 @Suite("The cost of a verdict in a large cluster")

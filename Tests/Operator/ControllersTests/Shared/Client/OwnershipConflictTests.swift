@@ -2,6 +2,7 @@ import KubeCore
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("Conflicts of field owners")
 struct OwnershipConflictTests {

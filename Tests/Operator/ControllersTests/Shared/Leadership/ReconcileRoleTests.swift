@@ -10,6 +10,7 @@ import Synchronization
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 /// What each of two processes does for one object, with caches that do not change.
 @Suite("Roles of two processes")

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 import Synchronization
 

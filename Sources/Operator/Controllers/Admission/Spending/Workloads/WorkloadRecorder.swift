@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Logging
+import Planning
 
 /// Writes the objects of one kind into the `WorkloadCache`.
 actor WorkloadRecorder {

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 import Previews
 
 extension PlanPreviewer {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 import Providers
 
 /// Rolling a configuration back from its sessions, and handling user commands for a release.

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 extension AgentRelease {
     /// Measures the metrics that are due, while sessions have the new revision.

@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 import Providers
 
 /// Decides which of an agent's sessions get which revision. It writes nothing.

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// The steps of a rollout as a pure state machine.
 enum RolloutMachine {

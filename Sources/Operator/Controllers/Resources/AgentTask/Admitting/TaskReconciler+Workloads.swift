@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 extension TaskReconciler {
     /// Makes a request wait if another task is scaling up one of its workloads. Otherwise refreshes the ledger's

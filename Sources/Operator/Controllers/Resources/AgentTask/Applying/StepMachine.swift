@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// What to do next about one admitted change.
 enum StepAction: Sendable, Hashable {
@@ -108,10 +109,6 @@ enum StepMachine {
 }
 
 extension AdmittedTarget {
-    var title: String { "\(kind.name) \(name)" }
-}
-
-extension ChangeTarget {
     var title: String { "\(kind.name) \(name)" }
 }
 

@@ -1,6 +1,7 @@
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// One admitted change of a task while it is applied.
 struct TaskStep: Sendable {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// The answer to a query.
 enum MeasuredValue: Sendable, Hashable {
@@ -96,9 +97,4 @@ enum CheckMachine {
         next.message = "within the limits since \(since), and must remain so until \(since + check.length)"
         return next
     }
-}
-
-extension Verification {
-    /// How long the value has to stay within the limits.
-    var length: Duration { period?.duration ?? .zero }
 }

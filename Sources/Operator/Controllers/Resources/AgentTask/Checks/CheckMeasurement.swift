@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 import Prometheus
 import Text
 

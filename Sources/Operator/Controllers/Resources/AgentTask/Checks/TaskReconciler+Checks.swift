@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// The state of the checks after one change, or after all changes.
 enum ChecksState: Sendable, Hashable {

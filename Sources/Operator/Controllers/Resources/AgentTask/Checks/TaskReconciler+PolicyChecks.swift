@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Planning
 
 extension TaskReconciler {
     /// Measures policy checks while the task is still making changes, because its own checks, Jobs and timeouts can

@@ -4,6 +4,7 @@ import JSON
 import KubeClient
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 extension TargetAccess {
@@ -48,19 +49,5 @@ extension TargetAccess {
             "apiVersion": .string(ResourceKind.job.apiVersion), "kind": .string(ResourceKind.job.kind),
             "metadata": .object(metadata), "spec": .object(spec),
         ]
-    }
-}
-
-extension PlannedTarget {
-    /// - Parameter spec: the Job's spec, with defaults for everything that the change omits.
-    static func job(_ change: TaskChange, _ spec: JSONObject) -> PlannedTarget {
-        var admitted = AdmittedTarget()
-        admitted.change = change.name
-        admitted.kind = .job
-        admitted.name = change.target.name
-        admitted.apiVersion = change.target.apiVersion
-        admitted.operation = .run
-        admitted.after = ContentDigest.sha256(.object(spec))
-        return .planned(TargetChange(change, live: nil, after: .object(spec)), admitted, denials: [])
     }
 }

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Logging
+import Planning
 import Providers
 
 extension TaskReconciler {

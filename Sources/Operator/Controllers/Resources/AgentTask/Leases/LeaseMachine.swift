@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// One step of a leased task as a pure state machine: the pool adopts the lease, then the step waits for the nodes.
 enum LeaseMachine {

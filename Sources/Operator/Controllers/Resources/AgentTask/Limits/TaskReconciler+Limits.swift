@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 extension TaskReconciler {
     /// Checks a new or edited task against the request limits, without calling the API server.

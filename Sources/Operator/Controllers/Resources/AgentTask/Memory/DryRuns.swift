@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Synchronization
 
 /// Caches the API server's responses to the dry runs of one plan, for existing pools and agents.

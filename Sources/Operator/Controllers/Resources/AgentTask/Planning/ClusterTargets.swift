@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Synchronization
 
 extension TargetAccess {
@@ -21,7 +22,7 @@ extension TargetAccess {
 }
 
 /// The answers of the API server and the caches for one step of the planner.
-struct ClusterTargets: TargetSource {
+struct ClusterTargets: TargetSource, ClusterTargetSource {
     /// Thrown for what has not been read yet.
     fileprivate struct Question: Error {
         let read: @Sendable () async -> Void
@@ -44,7 +45,7 @@ struct ClusterTargets: TargetSource {
     let policies: PolicySet
     private let snapshots: Answers<ChangeTarget, GuardedSnapshot?> = Answers()
     private let objects: Answers<String, JSONValue?> = Answers()
-    private let dryRuns: Answers<[String?], TargetAccess.ApplyResult> = Answers()
+    private let dryRuns: Answers<[String?], ApplyResult> = Answers()
     private let jobs: Answers<String, Result<JSONObject, UnavailableTarget>> = Answers()
     private let lists: Answers<ResourceKind, [JSONValue]> = Answers()
     private let descriptions: Answers<String, TargetChange> = Answers()
@@ -56,10 +57,9 @@ struct ClusterTargets: TargetSource {
     }
 
     var task: ObjectKey { access.task }
-    var cluster: ClusterTargets? { self }
+    var cluster: (any ClusterTargetSource)? { self }
     var controllerNamespace: String { access.context.cluster.signerFilesNow.namespace }
 
-    /// Nil for other kinds than Interlock's own, and if the cache lacks the target or this process's last write of it.
     func cached(_ target: ChangeTarget) throws -> GuardedSnapshot? {
         try snapshots.answer(to: target) { [access] in access.cached(target) }
     }
@@ -70,13 +70,12 @@ struct ClusterTargets: TargetSource {
         }
     }
 
-    /// The target of a direct write, which can be cluster-scoped; nil if it does not exist.
     func object(of write: RequestedWrite) throws -> JSONValue? {
         try objects.answer(to: write.name) { [access] in try await access.object(of: write) }
     }
 
     func dryRun(_ change: TaskChange, on live: GuardedSnapshot?, forcedAs manager: String?) throws
-        -> TargetAccess.ApplyResult
+        -> ApplyResult
     {
         // The answer to a cached version that turned out to be stale says nothing about the version that is read then.
         try dryRuns.answer(to: [change.name, live?.metadata.resourceVersion, manager]) { [access] in
@@ -117,7 +116,6 @@ struct ClusterTargets: TargetSource {
         }
     }
 
-    /// Why the provider of a pool would not accept its new spec.
     func providerRefusals(of change: TaskChange, live: GuardedSnapshot?, after: GuardedSnapshot) throws -> [String] {
         guard change.target.kind == .gpuNodePool else { return [] }
         return try refusals.answer(to: after.specDigest) { [access] in
@@ -131,11 +129,7 @@ struct ClusterTargets: TargetSource {
         }
     }
 
-    /// Nil if a policy allows tasks to change the kind. It is asked before the target is read, because a plan shows
-    /// values that its requester may not be allowed to read.
-    ///
-    /// A denial is final, so the task waits while a deleted policy is settling.
-    func refusal(of target: ChangeTarget, through actor: String? = nil, for request: ChangeRequest) -> PlannedTarget? {
+    func refusal(of target: ChangeTarget, through actor: String?, for request: ChangeRequest) -> PlannedTarget? {
         guard let denial = policies.denial(of: target, through: actor, for: request) else { return nil }
         let context = access.context
         if let settling = context.cluster.deletedPolicies.settling(beside: policies, at: context.now()),

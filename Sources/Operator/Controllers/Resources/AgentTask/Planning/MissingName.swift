@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// The message about an object that does not exist. It suggests similar names, so that a typing error does not create a
 /// second pool.
@@ -12,14 +13,10 @@ struct MissingName: Sendable, Hashable {
     /// Existing objects that the requester may read, the most similar first.
     var others: [String]
 
-    static func title(_ kind: String, name: String, namespace: String) -> String {
-        "\(kind) \(name) does not exist in namespace \(namespace)"
-    }
-
     /// - Parameter plain: a message that begins with `title`. Its advice on how to create the object is left out if
     ///   another name is likely meant.
     func message(from plain: String) -> String {
-        let title = Self.title(kind, name: name, namespace: namespace)
+        let title = UnavailableTarget.missing(kind, name: name, namespace: namespace)
         guard plain.hasPrefix(title), let first = others.first else { return plain }
         let list = others.prefix(SimilarNames.maximumListed)
         let names = list.count == 1 ? first : list.dropLast().joined(separator: ", ") + " and \(list[list.count - 1])"
@@ -35,7 +32,7 @@ extension ApprovalVerifier {
         _ plain: String, ofMissing name: String, _ kind: ResourceKind, in namespace: String, to provenance: Provenance
     ) async -> String {
         // Suggest names only to a verified requester. Otherwise a user could learn what another user may read.
-        guard plain.hasPrefix(MissingName.title(kind.kind, name: name, namespace: namespace)),
+        guard plain.hasPrefix(UnavailableTarget.missing(kind.kind, name: name, namespace: namespace)),
             provenance.trust == .apiServer,
             let user = provenance.requester
         else { return plain }

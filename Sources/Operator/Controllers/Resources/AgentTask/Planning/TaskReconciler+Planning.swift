@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 extension TaskReconciler {

@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 import Providers
 
 /// Merges the field managers that ended tasks have left on the objects of a namespace, once after each start.

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 extension AgentTaskStatus {
     /// Starts the rollback of every change that has begun.

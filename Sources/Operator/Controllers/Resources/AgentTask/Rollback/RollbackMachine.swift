@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import Planning
 
 /// What to do next to roll one change back.
 enum RollbackAction: Sendable, Hashable {

@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 
 extension TaskReconciler {
     /// Rolls back the next change. Writes at most one target.

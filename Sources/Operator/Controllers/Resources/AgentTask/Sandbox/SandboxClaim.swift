@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// The claim for a task's sandbox, of kubernetes-sigs/agent-sandbox.

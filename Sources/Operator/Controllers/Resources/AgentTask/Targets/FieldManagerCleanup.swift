@@ -1,6 +1,7 @@
 import JSON
 import KubeCore
 import Logging
+import Planning
 import Providers
 
 /// Returns fields to the managers of their manifests, and keeps a target's managed fields from growing with the number

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 /// Keeps a task from deleting an object whose labels name a model or an index that an agent uses.

@@ -1,6 +1,7 @@
 import InterlockAPI
 import KubeCore
 import KubeRuntime
+import Planning
 
 /// Pools and agents from the caches. The API server may have a newer version, so each caller must be safe with stale
 /// data.

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 extension TargetAccess {
     /// Adds the reason why a workload's pods are not running. The workload's own status only counts pods.

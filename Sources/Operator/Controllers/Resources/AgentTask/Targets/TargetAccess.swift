@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 
 /// Reads the targets of a task at the API server, and tries changes in dry runs. `WriteGate` writes them.
@@ -13,15 +14,6 @@ struct TargetAccess: Sendable {
     let marksTargets: Bool
     /// Dry runs that are not repeated. New ones are added.
     var dryRuns: DryRuns?
-
-    enum ApplyResult: Sendable {
-        /// - Parameter isForced: whether the change takes fields from other managers.
-        case applied(GuardedSnapshot, isForced: Bool)
-        case conflict(OwnershipConflict)
-        case rejected(String)
-        /// The target was written after it was read.
-        case outdated
-    }
 
     func reference(to target: ChangeTarget) async throws -> ResourceReference {
         let key = ObjectKey(namespace: task.namespace, name: target.name)
@@ -149,7 +141,8 @@ struct TargetAccess: Sendable {
         // A denial by an admission policy or a webhook is not an RBAC problem, so do not suggest a role.
         case .forbidden where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
             return .rejected(rejection)
-        case .forbidden where !change.target.kind.isOwn: return .rejected(Self.missingRight(to: change.target, status))
+        case .forbidden where !change.target.kind.isOwn:
+            return .rejected(UnavailableTarget.missingRight(to: change.target, status))
         case .badRequest, .notFound, .methodNotAllowed, .tooLarge, .invalid: return .rejected(rejection)
         case .internalError where Self.undecodable.contains(where: status.message.contains): return .rejected(rejection)
         default: throw status
@@ -170,15 +163,7 @@ struct TargetAccess: Sendable {
     private static let undecodable = ["failed to create typed patch object", "failed to convert new object"]
 
     func missing(_ target: ChangeTarget) -> String {
-        MissingName.title(target.kind.name, name: target.name, namespace: task.namespace)
-    }
-
-    /// The message for a missing permission. An administrator grants access to a kind with an aggregated ClusterRole.
-    static func missingRight(to target: ChangeTarget, _ status: Status) -> String {
-        """
-        the controller is not allowed to change \(target.title); grant the permission in a ClusterRole with the label \
-        \(InterlockKey.aggregateToController): "true" (\(status.message))
-        """
+        UnavailableTarget.missing(target.kind.name, name: target.name, namespace: task.namespace)
     }
 
     func snapshot(_ target: ChangeTarget, _ json: JSONValue, fields: JSONObject?) throws -> GuardedSnapshot {
@@ -189,12 +174,6 @@ struct TargetAccess: Sendable {
     private func isActive(_ manager: String) -> Bool {
         context.cluster.isActive(manager: manager, besides: task)
     }
-}
-
-/// A target that no task can change. Retrying does not help.
-struct UnavailableTarget: Error, Sendable, Hashable, CustomStringConvertible {
-    var message: String
-    var description: String { message }
 }
 
 extension Status {

@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 
 extension TaskReconciler {
     private static let reversalWindow: Duration = .seconds(7 * 86_400)

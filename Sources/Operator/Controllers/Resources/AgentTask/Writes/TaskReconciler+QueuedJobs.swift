@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// The write that starts a queued Job. Kueue makes it, so it does not pass the webhook. See `docs/decisions/0025`.
 extension AgentTaskSpec {

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 
 /// The lifecycle of a write that a task's requester makes itself: Pending until the webhook allows it, then Waiting
 /// until the API server has stored it, or Pending again if it has not. See `docs/decisions/0045`.

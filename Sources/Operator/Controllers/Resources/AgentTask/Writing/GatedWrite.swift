@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// Everything that the controller can write or delete for a task or a schedule.

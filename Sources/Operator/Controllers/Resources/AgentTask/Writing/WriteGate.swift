@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// The only way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client

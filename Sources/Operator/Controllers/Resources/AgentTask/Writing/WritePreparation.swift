@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// Turns a `GatedWrite` into a request, and finds out in a dry run what it would do. It writes nothing.

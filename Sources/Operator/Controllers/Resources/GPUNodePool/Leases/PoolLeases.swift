@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Logging
+import Planning
 import Providers
 
 /// Adopts the leases of admitted tasks, warns before they end, and ends them. Each writes the pool's status once; the

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// Writes the admitted content to a pool's target. It takes fields from other managers only to correct drift, to scale

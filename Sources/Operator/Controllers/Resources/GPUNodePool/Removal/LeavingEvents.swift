@@ -43,14 +43,6 @@ enum LeavingEvents {
 }
 
 extension GPUNodePoolStatus {
-    /// Whether nodes that the pool is removing still exist. The provider's routine replacements count only if they are
-    /// blocked.
-    var isRemovingNodes: Bool {
-        leaving.contains {
-            $0.reason == .surplus && $0.admittedUntil == nil || $0.reason == .draining && $0.heldBy != nil
-        }
-    }
-
     /// What blocks the removal of nodes; nil if nothing does.
     var blockedMessage: String? {
         let blocked = leaving.filter { $0.heldBy != nil }

@@ -4,6 +4,7 @@ import KubeCore
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("One step of a task")
 struct StepMachineTests {

@@ -4,6 +4,7 @@ import Prometheus
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("One check")
 struct CheckMachineTests {

@@ -9,6 +9,7 @@ import Synchronization
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("What the reconciles of a task remember")
 struct TaskMemoryTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("Names that do not exist")
 struct MissingNameTests {
@@ -23,7 +24,7 @@ struct MissingNameTests {
     }
 
     private func message(_ name: String, _ others: [String]) -> String {
-        let title = MissingName.title("GPUNodePool", name: name, namespace: "shop")
+        let title = UnavailableTarget.missing("GPUNodePool", name: name, namespace: "shop")
         return MissingName(kind: "GPUNodePool", name: name, namespace: "shop", others: others)
             .message(from: "\(title); a change that creates one needs its whole spec, also spec.region")
     }

@@ -6,6 +6,7 @@ import KubeCore
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("The parts of planning a task")
 struct TaskPartsTests {

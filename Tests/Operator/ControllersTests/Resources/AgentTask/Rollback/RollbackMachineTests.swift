@@ -5,6 +5,7 @@ import KubeCore
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 @Suite("The rollback of one change")
 struct RollbackMachineTests {

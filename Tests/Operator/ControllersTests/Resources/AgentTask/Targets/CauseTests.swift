@@ -4,6 +4,7 @@ import KubeCore
 import Testing
 
 @testable import Controllers
+@testable import Planning
 
 /// The statuses and events are as Kubernetes 1.34 wrote them on a node, without the fields that nothing reads.
 @Suite("Why a Job or a workload does not run")

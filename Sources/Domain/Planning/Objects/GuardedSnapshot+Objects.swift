@@ -1,0 +1,67 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension GuardedSnapshot {
+    /// - Parameter fields: for other kinds than Interlock's own, those that the change sets.
+    package init(_ target: ChangeTarget, _ json: JSONValue, fields: JSONObject?, _ kinds: WorkloadKinds) throws {
+        do {
+            self =
+                target.kind.isOwn
+                ? try Self(target.kind, json: json) : try Self(object: json, target.kind, fields: fields ?? [:], kinds)
+        } catch {
+            throw UndecodableTarget(target, error)
+        }
+    }
+
+    /// An object of another kind than Interlock's own. Its spec takes effect at once, so it always counts as admitted.
+    ///
+    /// - Parameter fields: those that the task sets. The digests are about them alone, because other users and controllers
+    ///   may change the rest.
+    package init(object json: JSONValue, _ kind: TargetKind, fields: JSONObject, _ kinds: WorkloadKinds = .builtIn)
+        throws(DecodingFailure)
+    {
+        let metadata = try ObjectMeta(json: json["metadata"] ?? [:])
+        let content = json[kind.contentField] ?? [:]
+        let digest = ContentDigest.sha256(
+            .object(EarlierValues.values(of: fields, in: content.objectValue ?? [:])))
+        let problem = ObjectReadiness.problem(with: json, kind, kinds)
+        self.init(metadata: metadata, spec: content, digest: digest)
+        ready = Condition(
+            type: ConditionType.ready, status: problem == nil ? .yes : .no,
+            reason: problem == nil ? ConditionReason.ready : ConditionReason.waiting,
+            message: problem ?? "", observedGeneration: metadata.generation)
+        managedFields = json[path: "metadata", "managedFields"]
+        state = WorkloadState(of: json)
+    }
+
+    private init(metadata: ObjectMeta, spec: JSONValue, digest: String) {
+        self.metadata = metadata
+        self.spec = spec
+        specDigest = digest
+        admittedDigest = digest
+        baseDigest = digest
+        withoutLeases = spec
+        plannedSpec = spec
+        isScaledDown = false
+        observedGeneration = metadata.generation
+        scaling = []
+        unavailable = []
+    }
+
+    /// Removes the values that a dry run generates for a new object, because they would differ in each plan.
+    func withoutInventedValues(_ kind: TargetKind) -> GuardedSnapshot {
+        var snapshot = self
+        snapshot.plannedSpec = WrittenContent.withoutInventedValues(plannedSpec, of: kind)
+        return snapshot
+    }
+}
+
+extension GPUNodePool {
+    package init(_ target: ChangeTarget, _ json: JSONValue) throws {
+        do { try self.init(json: json) } catch {
+            throw UndecodableTarget(target, error)
+        }
+    }
+}

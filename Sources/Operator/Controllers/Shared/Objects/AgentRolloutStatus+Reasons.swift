@@ -1,6 +1,0 @@
-import InterlockAPI
-
-extension AgentRolloutStatus {
-    /// Reasons of the condition Ready while a rollout is not at its end.
-    static let openReasons = [ConditionReason.evaluating, ConditionReason.rollingOut, ConditionReason.rolloutPaused]
-}
