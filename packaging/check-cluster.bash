@@ -9,7 +9,7 @@ check_cluster() {
     if [ -z "${INTERLOCK:-}" ]; then
         # `ls` ends with an error if one of them is missing.
         # shellcheck disable=SC2012 # the names are known
-        INTERLOCK=$({ ls -t .build/{release,debug,tests/release}/interlock 2>/dev/null || true; } | head -n 1)
+        INTERLOCK=$({ ls -t .build/{release,debug}/interlock 2>/dev/null || true; } | head -n 1)
     fi
     make_chart
     start_server

@@ -5,12 +5,17 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Also run the parts that `.ci/run all` adds.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
@@ -44,8 +49,9 @@ jobs:
         with:
           path: /tmp/interlock-build
           key: test-swift-6.3.1-${{ hashFiles('Package.swift', 'Scripts/lib/build.bash') }}
+          restore-keys: test-swift-6.3.1-
       - run: .ci/run test
-      - run: tar -cf test-programs.tar -C .build/tests/release interlock interlockPackageTests.xctest
+      - run: tar -cf test-programs.tar -C .build/debug interlock interlockPackageTests.xctest
       - uses: actions/upload-artifact@v7
         with:
           name: test-programs
@@ -59,7 +65,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [slow, contract, install, library, release]
+        part: >-
+          ${{ fromJSON(inputs.all
+          && '["manual", "contract", "slow", "newest", "install", "library", "release"]'
+          || '["manual", "contract"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container: *swift
@@ -73,13 +82,13 @@ jobs:
         with:
           path: /tmp/interlock-build
           key: ${{ matrix.part }}-swift-6.3.1-${{ hashFiles('Package.swift', 'Scripts/lib/build.bash') }}
+          restore-keys: ${{ matrix.part }}-swift-6.3.1-
       - uses: actions/download-artifact@v8
         with:
           name: test-programs
       # build.bash links .build to the cache, which it does only while there is no .build.
       - run: |
           . Scripts/lib/build.bash
-          use_test_flags
           mkdir -p "$(programs)"
           tar -xf test-programs.tar -C "$(programs)"
         shell: bash

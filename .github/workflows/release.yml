@@ -20,6 +20,8 @@ jobs:
   tests:
     needs: version
     uses: ./.github/workflows/ci.yml
+    with:
+      all: true
 
   packages:
     needs: version

@@ -3,13 +3,13 @@
 # shellcheck source=Scripts/lib/progress.bash
 . Scripts/lib/progress.bash
 
-# Where INTERLOCK_BUILD_CACHE names a folder, a new clone builds in there: its packages are compiled once for each toolchain,
-# flags and Package.swift, and everything of the clone's own anew.
+# Where INTERLOCK_BUILD_CACHE names a folder, a new clone builds in there: its packages are compiled once for each toolchain and
+# list of dependencies, and everything of the clone's own anew. SwiftPM notices changed flags by itself.
 BUILD_FOLDER=.build
 # Whoever empties that folder leaves a link to nothing.
 if [ -L .build ] && [ ! -e .build ]; then rm .build; fi
 if [ -n "${INTERLOCK_BUILD_CACHE:-}" ] && [ ! -e .build ]; then
-    key=interlock-build-$({ swift --version 2>/dev/null; cat Package.swift Scripts/lib/build.bash; } | cksum | cut -d ' ' -f 1)
+    key=interlock-build-$({ swift --version 2>/dev/null; sed -n '/\.package(/p' Package.swift; } | cksum | cut -d ' ' -f 1)
     mkdir -p "$INTERLOCK_BUILD_CACHE/$key"
     touch "$INTERLOCK_BUILD_CACHE/$key"
     ln -s "$(cd "$INTERLOCK_BUILD_CACHE/$key" && pwd -P)" .build
@@ -25,8 +25,15 @@ if [ -L .build ]; then
     touch "$BUILD_FOLDER" # Its age is the time since its last use.
 fi
 
-# SwiftPM cannot link tests without an index, but it needs none of the system's modules.
-BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" -Xswiftc -index-ignore-system-modules --disable-default-traits)
+# The program and all tests share one development build (docs/decisions/0028). Package.swift has the flags of single modules.
+export INTERLOCK_DEVELOPMENT_BUILD=1
+BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" --disable-default-traits)
+# Backtraces still name functions. SwiftPM cannot link tests without an index, but it needs none of the system's modules.
+BUILD_FLAGS+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
+# The release build keeps the compiler's self-checks.
+BUILD_FLAGS+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
+# Every edit ends with a link. This linker comes with Swift.
+BUILD_FLAGS+=(-Xswiftc -use-ld=lld)
 
 # The compiler is faster with its heap in huge pages. Only builds get this setting, so that tests run Interlock as users do.
 COMPILER_TUNING=GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1}
@@ -34,21 +41,6 @@ COMPILER_TUNING=GLIBC_TUNABLES=${GLIBC_TUNABLES-glibc.malloc.hugetlb=1}
 # The folder with the programs that were built: the link that a build leaves, because SwiftPM takes a second to say it.
 PROGRAMS_FOLDER=$BUILD_FOLDER/debug
 programs() { echo "$PROGRAMS_FOLDER"; }
-
-# The whole suite computes for minutes, so it is optimised (docs/decisions/0028). It has a folder of its own, so that it causes
-# no rebuild of what is shipped or worked on.
-use_test_flags() {
-    BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER/tests" --configuration release --disable-default-traits -Xswiftc -enable-testing)
-    # Nobody waits for the interface of a module alone, and the compiler would check each module twice to write it first.
-    BUILD_FLAGS+=(-Xswiftc -no-emit-module-separately-wmo)
-    # Backtraces still name functions. `make test T=…` has the debug information, and the release build the compiler's self-checks.
-    BUILD_FLAGS+=(-debug-info-format none -Xswiftc -index-ignore-system-modules)
-    BUILD_FLAGS+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
-    PROGRAMS_FOLDER=$BUILD_FOLDER/tests/release
-    # Package.swift looks at it, and so do scripts that this one starts.
-    export INTERLOCK_TESTS=1
-}
-if [ -n "${INTERLOCK_TESTS:-}" ]; then use_test_flags; fi
 
 # build_tests TITLE [TEST TARGET]…: all of them by default. With INTERLOCK_BUILT set, an earlier step has built them.
 build_tests() {
@@ -67,9 +59,9 @@ build_tests() {
 # shellcheck disable=SC2034 # for the scripts that call build_release
 RELEASE_PROGRAM=$BUILD_FOLDER/release/interlock
 build_release() {
-    env -u INTERLOCK_TESTS "$COMPILER_TUNING" swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
+    env -u INTERLOCK_DEVELOPMENT_BUILD "$COMPILER_TUNING" swift build --scratch-path "$BUILD_FOLDER" --disable-default-traits --configuration release \
         --static-swift-stdlib -debug-info-format none --product interlock 2>&1 </dev/null |
-        show_build "building Interlock for release (the first build takes a quarter of an hour on 2 cores)" "$BUILD_FOLDER/release" interlock
+        show_build "building Interlock for release (the first build takes 15 to 30 minutes on 2 cores)" "$BUILD_FOLDER/release" interlock
 }
 
 # Sets TEST_COMMAND to what runs the tests that were built. On Linux they are a program, which begins at once; `swift test` looks

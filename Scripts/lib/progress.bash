@@ -33,6 +33,8 @@ show_build() {
             continue
             ;;
         'Build complete!'* | 'Build of '*' complete!'* | 'Comput'* | 'Creating working copy'* | 'Fetch'* | 'Working copy of '* | '') continue ;;
+        # SwiftPM asks for both ways of compiling when Package.swift chooses whole modules.
+        'remark: Incremental compilation has been disabled: '*'whole module optimization') continue ;;
         *)
             printf '%s%s\n' "$erase" "$line"
             continue

@@ -50,6 +50,11 @@ class BuildCache(ScriptTest):
             (first / f"debug/{module}.build").mkdir(parents=True)
         self.assertEqual(os.listdir(self.build(self.clone("second")) / "debug"), ["NIOCore.build"])
 
+    def test_only_other_dependencies_need_another_build(self):
+        first = self.build(self.clone("first", ".package(nio)\n.target(Gate)"))
+        self.assertEqual(self.build(self.clone("edited", ".package(nio)\n.target(Planning)")), first)
+        self.assertNotEqual(self.build(self.clone("upgraded", ".package(nio2)\n.target(Gate)")), first)
+
     def test_other_old_folders_stay(self):
         for name in "notes", "2024":
             (self.cache / name).mkdir(parents=True)
@@ -58,12 +63,12 @@ class BuildCache(ScriptTest):
         self.assertLessEqual({"notes", "2024"}, set(os.listdir(self.cache)))
 
     def test_an_old_build_is_deleted_unless_its_clone_uses_it(self):
-        clone = self.clone("used", "1")
-        used, unused = self.build(clone), self.build(self.clone("unused", "2"))
+        clone = self.clone("used", ".package(1)")
+        used, unused = self.build(clone), self.build(self.clone("unused", ".package(2)"))
         for build in used, unused:
             os.utime(build, (0, 0))
         self.build(clone)
-        self.build(self.clone("new", "3"))
+        self.build(self.clone("new", ".package(3)"))
         self.assertEqual((used.exists(), unused.exists()), (True, False))
 
     def test_a_clone_builds_after_the_cache_was_deleted(self):

@@ -27,7 +27,7 @@ public struct Unrelated {}
 class ReleasedNames(ProjectTest):
     def setUp(self):
         super().setUp()
-        self.build = self.project / ".build/tests/release"
+        self.build = self.project / ".build/debug"
         self.target = json.loads(subprocess.check_output(["swiftc", "-print-target-info"]))["target"]["triple"]
         commands = {
             name: {

@@ -1,5 +1,6 @@
 """The stages of .ci/run, and its last lines."""
 
+import json
 import re
 
 from project import ROOT, ProjectTest
@@ -25,42 +26,49 @@ class Stages(ProjectTest):
         return (self.project / "calls").read_text().splitlines()
 
     def test_each_stage_runs_on_its_version(self):
-        status, lines = self.shell(".ci/run", KUBERNETES_VERSION="1.31.0")
+        status, lines = self.shell(".ci/run all", KUBERNETES_VERSION="1.31.0")
         self.assertEqual(status, 0)
         self.assertRegex(lines[-2], "^total time")
         expected = {"make verify", "api ", "make test", "contract 1.34.3", "contract newest", "e2e 1.30.3"}
         self.assertLessEqual(expected | {"test ", "make demo ARGS=--once"}, set(self.calls()))
 
-    def test_the_parts_on_github_run_each_stage_once(self):
-        self.shell(".ci/run")
-        self.shell(".ci/run release")
-        whole = sorted(call for call in self.calls() if call != "bootstrap ")
+    def stages(self, *runs):
         self.write("calls", "")
+        for arguments in runs:
+            self.assertEqual(self.shell(f".ci/run {arguments}")[0], 0)
+        return sorted(call.strip() for call in self.calls() if call != "bootstrap ")
+
+    def test_the_parts_on_github_run_each_stage_of_their_level_once(self):
         workflow = (ROOT / ".github/workflows/ci.yml").read_text()
-        parts = re.findall(r"run: \.ci/run (\w+)", workflow) + re.findall(r"part: \[(.*)\]", workflow)[0].split(", ")
-        for part in parts:
-            self.assertEqual(self.shell(f".ci/run {part}")[0], 0)
-        self.assertEqual(sorted(call for call in self.calls() if call != "bootstrap "), whole)
+        first = re.findall(r"run: \.ci/run (\w+)", workflow)
+        for level, parts in zip(["all", ""], re.findall(r"'(\[.*\])'", workflow), strict=True):
+            self.assertEqual(self.stages(*first, *json.loads(parts)), self.stages(level))
+
+    def test_releases_and_the_nightly_run_have_all_parts(self):
+        for name in "release", "nightly":
+            self.assertRegex((ROOT / f".github/workflows/{name}.yml").read_text(), r"ci\.yml\s+with:\s+all: true")
 
     def test_tools_are_installed_before_the_tests_and_a_failure_there_is_left_to_their_stage(self) -> None:
         self.stand_in("make", "[ $1 != test ] || cp early before-tests")
         self.stand_in("Scripts/suites/browser", '[ "$1" != --install ]')
-        self.assertEqual(self.shell(".ci/run")[0], 0)
+        self.assertEqual(self.shell(".ci/run all")[0], 0)
         self.assertEqual((self.project / "before-tests").read_text(), "servers 1.34.3\ne2e 1.30.3\n")
 
     def test_no_test_runs_after_a_failed_linter(self) -> None:
         self.stand_in("make", 'echo "make $*" >>calls; [ $1 != verify ]')
-        status, lines = self.shell(".ci/run")
+        status, lines = self.shell(".ci/run all")
         self.assertEqual((status, lines[-3]), (1, "failed: make verify"))
         self.assertNotIn("make test", self.calls())
 
-    def test_a_late_run_skips_only_the_second_contract_suite_and_says_so(self):
-        self.shell(".ci/run")
-        whole = set(self.calls())
-        self.write("calls", "")
-        _, lines = self.shell(".ci/run", CI_REPEAT_MINUTES="0")
-        self.assertEqual(whole - set(self.calls()), {"contract newest"})
-        self.assertRegex(lines[-2], "^skipped: the contract suite on Kubernetes 1.36")
+    def test_each_level_has_its_stages_however_late_it_is(self):
+        self.stand_in("Scripts/test", 'echo "test $*" >>calls')
+        self.environment["SECONDS"] = "100000"
+        change = ["make verify", "make test", "build", "api", "test --manual", "make demo ARGS=--once", "browser"]
+        change += ["contract 1.34.3"]
+        rest = ["test --slow", "contract newest", "packages newest", "packages 1.34.3", "e2e 1.30.3", "library"]
+        rest += ["make test-release"]
+        self.assertEqual(self.stages(""), sorted(change))
+        self.assertEqual(self.stages("all"), sorted(change + rest))
 
     def test_an_unknown_part_is_an_error(self):
         status, lines = self.shell(".ci/run tests")
@@ -69,14 +77,14 @@ class Stages(ProjectTest):
 
     def test_a_failed_test_does_not_keep_later_stages_from_running(self):
         self.stand_in("make", 'echo "make $*" >>calls; [ $1 != test ]')
-        status, lines = self.shell(".ci/run")
+        status, lines = self.shell(".ci/run all")
         self.assertEqual((status, lines[-2]), (1, "failed: make test"))
         self.assertIn("e2e 1.30.3", self.calls())
 
     def test_what_cannot_run_is_named_in_the_last_lines(self):
         self.stand_in("Scripts/suites/e2e", "echo 'skipped: no node'; exit 77")
         self.stand_in("make", "[ $1 != test ] || printf 'skipped: CEL\n5 passed, 0 failed\n'")
-        status, lines = self.shell(".ci/run", KUBE_TEST_API="missing")
+        status, lines = self.shell(".ci/run all", KUBE_TEST_API="missing")
         self.assertEqual(lines[-4], "skipped: make test: CEL")
         self.assertRegex(lines[-3], "^skipped: the contract suite .* 1.36")
         self.assertEqual(lines[-2], "skipped: the story in pods on Kubernetes 1.30: no node")
@@ -86,13 +94,13 @@ class Stages(ProjectTest):
         for script in "exit 1", "exit 77", "echo '0 passed, 1 failed'", "kill -KILL $$":
             with self.subTest(script):
                 self.stand_in("Scripts/suites/e2e", script)
-                status, lines = self.shell(".ci/run")
+                status, lines = self.shell(".ci/run all")
                 self.assertEqual(
                     (status, lines[-2:]), (1, ["failed: the story in pods on Kubernetes 1.30", "0 passed, 1 failed"])
                 )
 
     def test_no_test_runs_after_a_failed_build(self):
         self.stand_in("Scripts/build", "exit 1")
-        status, lines = self.shell(".ci/run")
+        status, lines = self.shell(".ci/run all")
         self.assertEqual((status, lines[-2]), (1, "skipped: all later stages: they need a stage that failed"))
         self.assertNotIn("contract 1.34.3", self.calls())

@@ -61,10 +61,10 @@ class Progress(ProjectTest):
         self.assertEqual(self.progress(WHOLE_MODULE, ". Scripts/lib/build.bash; build_release"), of_three(2, 3))
 
     def test_only_the_first_build_of_the_tests_has_a_total(self) -> None:
-        self.plan(".build/tests/release", "interlockPackageTests")
-        command = ". Scripts/lib/build.bash; use_test_flags; build_tests tests GateTests"
+        self.plan(".build/debug", "interlockPackageTests")
+        command = ". Scripts/lib/build.bash; build_tests tests GateTests"
         self.assertEqual(self.progress(WHOLE_MODULE, command), of_three(2, 3))
-        self.write(".build/tests/release/interlockPackageTests.xctest", "")
+        self.write(".build/debug/interlockPackageTests.xctest", "")
         self.assertEqual(self.progress(WHOLE_MODULE, command), ["step 1", "step 2"])
 
     def test_cached_packages_count_as_compiled(self) -> None:

@@ -89,7 +89,8 @@ class Checks(ProjectTest):
         self.stand_in(
             "swift",
             """if [ "$1" != test ]; then
-                echo "${INTERLOCK_TEST_TARGETS:-all} ${INTERLOCK_TESTS:+optimised}" >>builds
+                echo "${INTERLOCK_TEST_TARGETS:-all}" >>builds
+                echo "$INTERLOCK_DEVELOPMENT_BUILD $*" >>flags
                 exit
             fi
             while [ "$1" != --xunit-output ]; do shift; done
@@ -105,8 +106,28 @@ class Checks(ProjectTest):
             self.write(f"Tests/{module}/Empty.swift", "")
         for arguments in "", "--targets GateTests", "--all":
             self.assertEqual(self.shell(f"Scripts/test {arguments}")[0], 0)
-        builds = ["FuzzTests,JSONTests,GateTests optimised", "GateTests ", "all optimised"]
+        builds = ["FuzzTests,JSONTests,GateTests", "GateTests", "all"]
         self.assertEqual((self.project / "builds").read_text().splitlines(), builds)
+
+    def test_the_tests_and_the_program_share_one_build(self):
+        self.write("Tests/Domain/GateTests/Empty.swift", "")
+        self.shell("Scripts/test; Scripts/test --targets GateTests; Scripts/build --product interlock")
+        flags = [line.partition("--product")[0] for line in (self.project / "flags").read_text().splitlines()]
+        self.assertEqual(flags, [flags[0]] * 3)
+
+    def test_make_test_tries_no_test_again(self):
+        self.write("Tests/Domain/GateTests/Plans.swift", "struct Plans {}")
+        self.stand_in(
+            "swift",
+            """[ "$1" = test ] || exit 0
+            while [ "$1" != --xunit-output ]; do shift; done
+            [ -e tried ] || failure='<failure/>'
+            touch tried
+            test='<testcase classname="GateTests.Plans" name="a()">'
+            echo "<testsuites>$test$failure</testsuites>" >"${2%.xml}-swift-testing.xml" """,
+        )
+        self.assertEqual(self.shell("Scripts/test", TEST_ATTEMPTS="2")[0], 1)
+        self.assertEqual(self.shell("rm tried; Scripts/test --slow", TEST_ATTEMPTS="2")[0], 0)
 
     def test_an_unknown_target_is_an_error_that_names_the_others(self):
         self.write("Tests/Domain/GateTests/Empty.swift", "")
@@ -116,7 +137,7 @@ class Checks(ProjectTest):
 
     def test_all_that_is_left_out_is_named_at_the_end(self):
         status, lines = self.shell("Scripts/test --all")
-        for line, part in zip(lines[-6:-1], ["Go", "TypeScript", "manual", "with kubectl", "CEL"], strict=True):
+        for line, part in zip(lines[-6:-1], ["Go", "TypeScript", "with kubectl", "manual", "CEL"], strict=True):
             self.assertRegex(line, f"^skipped: .*{part}")
         self.assertEqual(status, 0)
 

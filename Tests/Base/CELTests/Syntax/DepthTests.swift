@@ -32,7 +32,7 @@ struct DepthTests {
         #expect(try syntaxOnly.parse(Source(Self.nested("(", "1", ")", 249))).root.depth == 1)
     }
 
-    #if DEBUG
+    #if DEBUG && !OPTIMIZED_CEL
         private static let stack = 2 << 20
     #else
         /// A sixteenth of the usual size on Linux, for programs that give their threads less.
