@@ -186,12 +186,18 @@ package struct UnreadWorkloads: Sendable, Hashable {
     let reason: String
     /// Whether every total depends on these objects, whichever kinds its policy names.
     let isNeededByAll: Bool
+    /// Whether their first list has neither finished nor failed.
+    let isBeingListed: Bool
 
-    package init(_ kind: TargetKind, in namespace: String, because reason: String, isNeededByAll: Bool = false) {
+    package init(
+        _ kind: TargetKind, in namespace: String, because reason: String, isNeededByAll: Bool = false,
+        isBeingListed: Bool = false
+    ) {
         self.kind = kind
         self.namespace = namespace
         self.reason = reason
         self.isNeededByAll = isNeededByAll
+        self.isBeingListed = isBeingListed
     }
 
     var message: String {

@@ -76,6 +76,10 @@ package final class WorkloadInventory: Sendable {
 
     package var namespaces: [String] { sections.map(\.namespace) + unread.map(\.namespace) }
 
+    /// A kind whose first list had neither finished nor failed when this snapshot was taken. The cache cannot answer
+    /// that, because the list may have finished since.
+    package var kindBeingListed: TargetKind? { unread.first(where: \.isBeingListed)?.kind }
+
     /// Whether objects of a kind may exist that the snapshot lacks.
     func hides(_ kind: TargetKind, in namespace: String) -> Bool {
         unread.contains { ($0.kind == kind || $0.isNeededByAll) && ["", namespace].contains($0.namespace) }

@@ -22,6 +22,14 @@ extension AdmissionPipeline {
             return objection.map { .failure(.held($0.message, until: nil, nil)) } ?? .success(nil)
         }
         let gate = gateContext(for: request, isStored: isStored, at: now)
+        return judge(request, plan, in: gate, isStored: isStored, reusing: words)
+    }
+
+    /// Judges a new plan on a snapshot. The caches keep changing meanwhile, so only the snapshot knows what it lacks.
+    func judge(
+        _ request: AdmissionRequest, _ plan: AdmissionRequest.NewPlan, in gate: GateContext, isStored: Bool,
+        reusing words: (plan: PlanStatus?, verdict: VerdictStatus?)
+    ) -> Result<GateResult?, AdmissionStop> {
         var result = GateResult(
             request.change, in: gate, evidence: plan.evidence, stored: plan.stored, hidesValues: isStored)
         if isStored, let reason = ledgers.unknownSpendReason(for: result.assessment) {
@@ -29,7 +37,7 @@ extension AdmissionPipeline {
         }
         // Otherwise every start of a controller would show the pending plans as denied for a moment.
         if isStored, result.assessment.verdict.rules.contains(where: { $0.kind == .unknownWorkload }),
-            let kind = context.cluster.workloads.kindBeingListed
+            let kind = gate.commitments.existing.kindBeingListed
         {
             return .failure(.undecided("waiting until the objects of kind \(kind.rawValue) have been listed"))
         }

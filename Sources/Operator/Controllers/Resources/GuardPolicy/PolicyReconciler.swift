@@ -40,8 +40,8 @@ struct PolicyReconciler: Reconciler {
         status.matchedNamespaces = matched
         status.matchedAgents = context.cluster.matchedAgents(compiled)
         let prices = context.cluster.prices(at: now)
-        let totals = compiled.totals(
-            in: context.cluster.commitments(), prices: prices, among: context.cluster.policySetNow)
+        let commitments: Commitments = context.cluster.commitments()
+        let totals = compiled.totals(in: commitments, prices: prices, among: context.cluster.policySetNow)
         status.matchedPools = totals?.pools
         status.gpusCommitted = totals?.gpus
         status.hourlyCommitted = totals?.hourlyAdmitted
@@ -64,7 +64,7 @@ struct PolicyReconciler: Reconciler {
                 : overruns.joined(separator: "; ") + "; the admitted nodes keep running, but no more are admitted",
             generation: generation, at: now)
         // Otherwise every new policy, and every restart, would report unknown workloads for a moment.
-        if context.cluster.workloads.hasReadAll {
+        if commitments.existing.kindBeingListed == nil {
             let isSizeUnknown = totals?.unknownWorkloads.isEmpty == false
             status.conditions.mark(
                 ConditionType.workloadsUnknown,

@@ -78,11 +78,12 @@ struct WorkloadLeaseReconciler: Reconciler {
             guard let earlier = task.status.grant, earlier.endedAt == nil else { continue }
             let now: Timestamp = context.now()
             let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.grant == earlier.id }
-            let workloads: WorkloadCache = context.cluster.workloads
+            // This comes first, so that the snapshot has every pod since that time.
+            let watchedSince: Timestamp? = context.cluster.workloads.podsWatchedSince
+            let gate: GateContext = pipeline.admission.lock.assumed.gateContext(for: "", at: now)
             var meter = GrantMeter(
                 earlier, in: namespace, leases: leases,
-                watchedSince: workloads.hasReadAll ? workloads.podsWatchedSince : nil,
-                pipeline.admission.lock.assumed.gateContext(for: "", at: now))
+                watchedSince: gate.commitments.existing.kindBeingListed == nil ? watchedSince : nil, gate)
             let revocation = pipeline.admission.approvals.revocation(of: task)
             meter.decide(isRevoked: revocation.isRevoked, by: revocation.by, leases: leases, at: now)
             guard meter.isWorthWriting(over: earlier) else { continue }

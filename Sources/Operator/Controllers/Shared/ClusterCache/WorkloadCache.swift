@@ -17,7 +17,7 @@ final class WorkloadCache: Sendable {
         var podsWatchedSince: Timestamp?
         /// The number of reasons for watching further kinds when `wanted` was computed.
         var demands: Int = 0
-        var kindBeingListed: TargetKind?
+        var hasReadAll: Bool = false
         /// Whether the listeners were told of a change that nobody has read yet.
         var isAnnounced: Bool = false
 
@@ -26,13 +26,13 @@ final class WorkloadCache: Sendable {
             wanted = ofPolicies
             WatchedKind.add(to: &wanted, raised: raised, of: workloads, policies)
             demands = workloads.demands
-            kindBeingListed = wanted.first { problems[$0.value] == nil }?.key
+            hasReadAll = wanted.values.allSatisfy { problems[$0] != nil }
             let unread = wanted.values.sorted { $0.kind.rawValue < $1.kind.rawValue }.flatMap { watched in
                 let known = problems[watched].map { watched.isRequired ? $0 : [:] }
                 return (known ?? ["": "they have not been read yet"]).sorted { $0.key < $1.key }.map {
                     UnreadWorkloads(
                         watched.kind, in: $0.key, because: $0.value,
-                        isNeededByAll: ![.workloads, .autoscalers].contains(watched.role))
+                        isNeededByAll: ![.workloads, .autoscalers].contains(watched.role), isBeingListed: known == nil)
                 }
             }
             workloads.set(unread)
@@ -86,10 +86,9 @@ final class WorkloadCache: Sendable {
 
     var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
-    /// A kind whose first listing has neither finished nor failed.
-    var kindBeingListed: TargetKind? { state.withLock { $0.kindBeingListed } }
-
-    var hasReadAll: Bool { kindBeingListed == nil }
+    /// Whether the first list of every kind has finished or failed. Code that already has a snapshot must ask
+    /// `WorkloadInventory.kindBeingListed` instead.
+    var hasReadAll: Bool { state.withLock { $0.hasReadAll } }
 
     func hasPod(_ key: ObjectKey) -> Bool { state.withLock { $0.workloads.hasPod(key) } }
 
@@ -167,10 +166,10 @@ final class WorkloadCache: Sendable {
     /// - Parameter change: returns whether the wanted or the unread kinds may have changed.
     private func modify(_ change: (inout State) -> Bool) {
         let result: (isOther: Bool, isListed: Bool)? = state.withLock { state in
-            let (wanted, wasListing) = (state.wanted, state.kindBeingListed != nil)
+            let (wanted, wasListing) = (state.wanted, !state.hasReadAll)
             guard change(&state) else { return nil }
             state.refresh()
-            return (state.wanted != wanted, wasListing && state.kindBeingListed == nil)
+            return (state.wanted != wanted, wasListing && state.hasReadAll)
         }
         guard let result else { return }
         let all = listeners.withLock { $0 }
