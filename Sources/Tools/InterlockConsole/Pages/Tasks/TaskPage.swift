@@ -18,9 +18,14 @@ struct TaskPage {
             task: task, plan: try await PlanView.read(object, visit),
             timeline: try ObjectTimeline.card(of: object, visit))
         if task.status.admission != nil, task.spec.lease == nil, task.status.grant == nil,
-            [.succeeded, .failed].contains(task.status.phase)
+            !task.spec.isAppliedByRequester, [.succeeded, .failed].contains(task.status.phase)
         {
-            page.rollback = try await visit.ifAllowed { try await visit.session.rollback(of: task) }
+            do {
+                page.rollback = .success(try await visit.session.rollback(of: task))
+            } catch {
+                // The visitor came for the task. Why it cannot be rolled back belongs on that one card.
+                page.rollback = .failure(ClientError(error))
+            }
         }
         return page.page
     }
