@@ -221,3 +221,12 @@ package struct GuardedObject: Sendable {
             && (Self.isChangedByUnknown(metadata) || coEditors.contains("*"))
     }
 }
+
+extension GuardedObject {
+    /// Programs rely on both keys for every task, so they are empty if the requester of a direct write stated nothing.
+    package func addPurpose(to document: inout JSONObject) {
+        guard kind == AgentTask.kind else { return }
+        document["objective"] = .string(objective ?? "")
+        document["justification"] = .string(justification ?? "")
+    }
+}

@@ -70,8 +70,7 @@ package final class PendingItem: Sendable {
         document["lease"] = object.lease?.json
         document["requester"] = object.requester?.json
         document["agent"] = object.agent?.json
-        document["objective"] = object.objective?.json
-        document["justification"] = object.justification?.json
+        object.addPurpose(to: &document)
         document["since"] = object.since?.json
         document["expires"] = expires?.json
         document["you"] = eligibility?.json

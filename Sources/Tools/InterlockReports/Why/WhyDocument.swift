@@ -16,8 +16,7 @@ package enum WhyDocument {
         document["message"] = object.message?.json
         document["requester"] = object.requester?.json
         document["agent"] = object.agent?.json
-        document["objective"] = object.objective?.json
-        document["justification"] = object.justification?.json
+        object.addPurpose(to: &document)
         if !object.context.isEmpty { document["context"] = object.context.json }
         document["summary"] = object.summary?.json
         document["attention"] = object.attention?.rawValue.json

@@ -57,8 +57,8 @@ struct EscalationCard: Sendable, Hashable {
         add("Requested by", escalation.requester)
         add("Agent", escalation.agent)
         // These come last and are attributed to the agent, because they are unverified.
-        add(list: "The agent's objective", [escalation.objective].compactMap(\.self))
-        add(list: "The agent's justification", [escalation.justification].compactMap(\.self))
+        add(list: "The agent's objective", [escalation.objective ?? ""].filter { !$0.isEmpty })
+        add(list: "The agent's justification", [escalation.justification ?? ""].filter { !$0.isEmpty })
     }
 
     private mutating func add(_ summary: PlanSummary, needs: String?, at time: Timestamp) {

@@ -26,7 +26,7 @@ struct EscalationMessage: Sendable, Hashable {
     /// The suggested command.
     var command: String?
     var summary: PlanSummary?
-    /// What the agent says about its task.
+    /// What the agent says about its task. Both are empty if it made a direct write and stated nothing.
     var objective: String?
     var justification: String?
     /// To the console; set when the message is sent.

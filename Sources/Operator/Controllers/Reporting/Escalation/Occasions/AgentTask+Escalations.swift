@@ -73,8 +73,8 @@ extension AgentTask {
 
     /// Adds the summary, if the message is about the present plan.
     private func describe(_ escalation: inout EscalationMessage) {
-        escalation.objective = spec.objective.isEmpty ? nil : spec.statedObjective
-        escalation.justification = spec.justification.isEmpty ? nil : spec.statedJustification
+        escalation.objective = spec.objective.isEmpty ? nil : spec.statedObjective ?? ""
+        escalation.justification = spec.justification.isEmpty ? nil : spec.statedJustification ?? ""
         guard let plan = status.plan, plan.digest == escalation.plan else { return }
         escalation.summary = PlanSummary(
             PlanSummary.Source(
