@@ -51,10 +51,11 @@ package struct CheckInput: Sendable {
         let uncounted = judge.judgeUncounted()
         report.changes += uncounted.changes
         for plan in plans { report.changes.append(judge.judge(plan, from: source)) }
+        let reading: [CheckFinding] = readingFindings(of: set, beside: base)
         report.remarks =
-            set.findings + judge.findingsOfSkipped() + InputFiles.SkippedFile.notes(skipped)
+            reading + judge.findingsOfSkipped() + InputFiles.SkippedFile.notes(skipped)
             + (base?.remarks(on: set) ?? []) + uncounted.remarks + judge.remarks
-        if !policies.isEmpty, judge.policyCount == 0, !set.findings.contains(where: { $0.level == .invalid }) {
+        if !policies.isEmpty, judge.policyCount == 0, !reading.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(
                 CheckFinding(
@@ -62,6 +63,8 @@ package struct CheckInput: Sendable {
                     message: "there is no GuardPolicy in the files of --policy",
                     place: SourcePlace(source: policies[0].name)))
         }
+        report.remarks += set.kustomizeAdvice(
+            beside: base, isInvalid: report.findings.contains { $0.level == .invalid })
         report.policyCount = judge.policyCount
         report.unchanged = judge.unchanged
         return report

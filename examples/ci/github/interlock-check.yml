@@ -17,6 +17,8 @@ concurrency:
 env:
   MANIFESTS: deploy
   POLICIES: policies
+  # With kustomize: the directories to build and check instead of MANIFESTS, separated by spaces.
+  KUSTOMIZATIONS: ""
 
 jobs:
   check:
@@ -41,6 +43,16 @@ jobs:
       - name: Check
         run: |
           git worktree add --detach .base HEAD^1
+          if [ -n "$KUSTOMIZATIONS" ]; then
+            MANIFESTS=$(mktemp -d built.XXXXXX)
+            mkdir ".base/$MANIFESTS"
+            for overlay in $KUSTOMIZATIONS; do
+              file="$MANIFESTS/overlay-${overlay//\//_}.yaml"
+              # A new overlay has no base.
+              [ ! -d ".base/$overlay" ] || kubectl kustomize ".base/$overlay" >".base/$file"
+              kubectl kustomize "$overlay" >"$file"
+            done
+          fi
           mkdir -p "$MANIFESTS" ".base/$MANIFESTS"
           # The policies of the base branch are those in force.
           check=(interlock check "$MANIFESTS" --base ".base/$MANIFESTS" --policy ".base/$POLICIES")

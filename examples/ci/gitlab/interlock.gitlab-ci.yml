@@ -12,6 +12,8 @@ interlock:
   variables:
     MANIFESTS: deploy
     POLICIES: policies
+    # With kustomize: the directories to build and check instead of MANIFESTS, separated by spaces. The image then needs kubectl.
+    KUSTOMIZATIONS: ""
     GIT_DEPTH: "0"
   before_script:
     - apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl git jq
@@ -21,6 +23,17 @@ interlock:
   script:
     # The first variable is set where the pipeline runs on the result of the merge.
     - git worktree add --force --detach .base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
+    - |
+      if [ -n "$KUSTOMIZATIONS" ]; then
+        MANIFESTS=$(mktemp -d built.XXXXXX)
+        mkdir ".base/$MANIFESTS"
+        for overlay in $KUSTOMIZATIONS; do
+          file="$MANIFESTS/overlay-${overlay//\//_}.yaml"
+          # A new overlay has no base.
+          [ ! -d ".base/$overlay" ] || kubectl kustomize ".base/$overlay" >".base/$file"
+          kubectl kustomize "$overlay" >"$file"
+        done
+      fi
     - mkdir -p "$MANIFESTS" ".base/$MANIFESTS"
     # The policies of the target branch are those in force.
     - |

@@ -42,6 +42,8 @@ package struct ManifestSet {
     package private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
     /// The same, with those that have no name.
     private(set) var foreign: [(object: ManifestObject, namespace: String)] = []
+    /// The kustomization files among those to check. Interlock does not apply them.
+    private(set) var kustomizations: [SourceText] = []
     /// The objects that are skipped whatever the policies are.
     private(set) var skipped: SkippedObjects = SkippedObjects()
     /// Labels by the namespace's name.
@@ -76,6 +78,7 @@ package struct ManifestSet {
 
     package mutating func add(_ texts: [SourceText], for purpose: Purpose) {
         if purpose == .policies, !texts.isEmpty { wasGivenPolicies = true }
+        if purpose == .subjects { kustomizations += texts.filter(\.isKustomization) }
         for text in texts { add(text, for: purpose) }
     }
 

@@ -9,6 +9,7 @@ struct SkippedObjects {
         case kindNotNamed
         case namespaceNotCovered(String)
         case targetOfTask
+        case unchanged
         case onlyForPolicies
         /// Policies in the files of `plan`, beside objects that the cluster's policies decide.
         case policyBesideChanges
@@ -23,6 +24,7 @@ struct SkippedObjects {
             case .kindNotNamed: "no policy names their kind"
             case .namespaceNotCovered(let name): "no policy that names their kind covers namespace \(name)"
             case .targetOfTask: "a task in the files changes them, so they count as existing"
+            case .unchanged: "they are unchanged from the base"
             case .onlyForPolicies: "the files of --policy only describe what exists"
             case .policyBesideChanges:
                 "the cluster's policies decide (plan policies separately, or use check to evaluate objects against them)"

@@ -26,6 +26,13 @@ struct BaseSide {
         return earlier.json["spec"] == subject.json["spec"] && earlier.labels == subject.labels
     }
 
+    /// The titles of the objects of other kinds that `head` defines exactly as the base does, and as often.
+    func unchangedObjects(in head: ManifestSet) -> Set<String> {
+        guard hasKustomizations(of: head) else { return [] }
+        let earlier: [String: [JSONValue]] = set.definitions
+        return Set(head.definitions.filter { earlier[$0.key] == $0.value }.keys)
+    }
+
     /// The pools and agents that `head` no longer has. Removing a task's file undoes nothing.
     func deleted(in head: ManifestSet) -> [ManifestSet.Subject] {
         guard head.isComplete else { return [] }
@@ -58,6 +65,12 @@ struct BaseSide {
 }
 
 extension ManifestSet {
+    /// The objects of other kinds by title, in the order of their files.
+    fileprivate var definitions: [String: [JSONValue]] {
+        Dictionary(grouping: foreign) { WorkloadManifest.title(of: $0.object.value, in: $0.namespace) }
+            .mapValues { $0.map(\.object.value) }
+    }
+
     /// False if an object could not be read. It would look deleted.
     var isComplete: Bool { !findings.contains { $0.level == .invalid } }
 }

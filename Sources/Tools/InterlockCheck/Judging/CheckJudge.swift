@@ -25,6 +25,8 @@ struct CheckJudge {
     private(set) var ignoresPrices = false
     /// How many objects the base has in the same form.
     var unchanged: Int = 0
+    /// The titles of the objects of other kinds that equal the base. A mistake in them is not one of this change.
+    let unchangedObjects: Set<String>
     /// The titles of the workloads and autoscalers in the files that are judged.
     var checkedWorkloads: Set<String> = []
 
@@ -33,6 +35,7 @@ struct CheckJudge {
         self.live = live
         self.base = base
         self.settings = settings
+        unchangedObjects = base?.unchangedObjects(in: set) ?? []
         // A file replaces the cluster's object of the same name.
         let named = Set(set.policies.map(\.name))
         var namespaces = set.namespaces.merging(live?.snapshot.namespaces ?? [:]) { own, _ in own }

@@ -25,6 +25,17 @@ extension CheckJudge {
         }
     }
 
+    /// The titles of the workloads that can grow although their own manifests may equal the base.
+    var workloadsWithChangedAutoscalers: Set<String> {
+        Set(
+            set.foreign.compactMap { object, namespace in
+                guard !unchangedObjects.contains(WorkloadManifest.title(of: object.value, in: namespace)),
+                    let target = policies.workloadKinds.scaling(by: object.value)?.target
+                else { return nil }
+                return WorkloadManifest(namespace: namespace, target: target, object: object).title
+            })
+    }
+
     /// Those that add nothing come first, so that what a change frees is there for the rest of it.
     mutating func judgeWorkloads() -> [CheckedChange] {
         var manifests = WorkloadManifest.all(in: set, under: policies)
@@ -34,6 +45,7 @@ extension CheckJudge {
                 .map { WorkloadManifest(namespace: $0.namespace, target: $0.target, object: $0.object) }
         }
         var requests: [(manifest: WorkloadManifest, changes: [TargetChange])] = []
+        let rescaled: Set<String> = workloadsWithChangedAutoscalers
         var sides: [String: NamespaceSides] = [:]
         for manifest in manifests {
             let labels = labels(ofNamespace: manifest.namespace)
@@ -46,7 +58,11 @@ extension CheckJudge {
             sides[manifest.namespace] = side
             checkedWorkloads.formUnion(side.titles(of: manifest))
             let changes = side.changes(of: manifest, policies.workloadKinds)
-            if changes.isEmpty || !manifest.duplicates.isEmpty
+            let isUnchanged: Bool =
+                unchangedObjects.contains(WorkloadManifest.title(of: manifest.object.value, in: manifest.namespace))
+                && !rescaled.contains(manifest.title)
+            let isUnclear: Bool = changes.isEmpty || !manifest.duplicates.isEmpty
+            if isUnclear && !isUnchanged
                 || changes.contains(where: { $0.changesWorkload(policies.workloadKinds) })
             {
                 requests.append((manifest, changes))

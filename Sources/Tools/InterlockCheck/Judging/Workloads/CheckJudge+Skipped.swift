@@ -14,20 +14,27 @@ extension CheckJudge {
                 (WorkloadManifest.title(of: $0.object.value, in: $0.namespace), $0)
             }, uniquingKeysWith: { first, _ in first })
         let ofTasks: Set<String> = Set(WorkloadManifest.targetsOfTasks(in: set, policies.workloadKinds))
+        let rescaled: Set<String> = workloadsWithChangedAutoscalers
         var (findings, skipped) = (misspelledKindsOfPolicies(spelling), set.skipped)
         for (object, namespace) in set.foreign {
             let kind: TargetKind = NamespaceObjects.target(of: object.value).kind
             let title: String = WorkloadManifest.title(of: object.value, in: namespace)
+            let isUnchanged: Bool = unchangedObjects.contains(title)
             if let mistake = mistake(in: object, of: kind, spelling) {
-                findings.append(mistake)
+                if isUnchanged { skipped.add(object, because: .unchanged) } else { findings.append(mistake) }
             } else if checkedWorkloads.contains(title) {
                 findings += assumedNamespace(of: object, kind, isSkipped: false)
             } else if ofTasks.contains(title) {
                 skipped.add(object, because: .targetOfTask)
             } else if let workload = named[title] {
                 let errors = assumedNamespace(of: object, workload.target.kind, isSkipped: true)
-                findings += errors
-                if errors.isEmpty { skipped.add(object, because: .namespaceNotCovered(namespace)) }
+                if errors.isEmpty {
+                    skipped.add(object, because: .namespaceNotCovered(namespace))
+                } else if isUnchanged, !rescaled.contains(workload.title) {
+                    skipped.add(object, because: .unchanged)
+                } else {
+                    findings += errors
+                }
             } else {
                 if GPURequestSearch(prices: market.prices).field(in: object.value) != nil, spelling.isWorkload(kind) {
                     findings += assumedNamespace(of: object, kind, isSkipped: false)

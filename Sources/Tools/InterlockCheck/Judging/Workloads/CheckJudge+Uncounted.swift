@@ -25,6 +25,7 @@ extension CheckJudge {
             let target = NamespaceObjects.target(of: object.value)
             let title = WorkloadManifest.title(of: object.value, in: namespace)
             guard kinds.mayRunPods(target.kind), !checkedWorkloads.contains(title), !ofTasks.contains(title),
+                !unchangedObjects.contains(title),
                 kinds[target.kind] != nil || !GPURequestSearch.onlyDescribesGPUs(target.kind),
                 let field = search.field(in: object.value), spelling.corrections(of: target.kind).isEmpty,
                 mayGrow(target, from: earlier[namespace]?.object(target), to: object.value)

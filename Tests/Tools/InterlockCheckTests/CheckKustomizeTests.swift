@@ -1,0 +1,91 @@
+import Testing
+
+@testable import InterlockCheck
+@testable import ToolFixtures
+
+@Suite("A check of a kustomize repository against its base")
+struct CheckKustomizeTests {
+    private typealias Files = [String: String]
+
+    private static let matches = ["namespaces: [shop], kinds: [Deployment.apps]", "kinds: [Deployment.apps]"]
+    private static let plain: Files = [
+        "kustomization.yaml": "namespace: shop\nresources: [web.yaml]\n", "web.yaml": deployment(replicas: 1),
+        "settings.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {level: info}}",
+    ]
+    private static let overlay = plain.merging(["x/web.yaml": deployment(replicas: 2), "x/hpa.yaml": autoscaler(2)]) {
+        $1
+    }
+
+    private static func deployment(replicas: Int) -> String {
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          replicas: \(replicas)
+          template: {spec: {containers: [{name: main, image: a, resources: {limits: {nvidia.com/gpu: 1}}}]}}
+        """
+    }
+
+    private static func autoscaler(_ maximum: Int) -> String {
+        """
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: {name: web}
+        spec: {maxReplicas: \(maximum), scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
+        """
+    }
+
+    private func report(_ base: Files, changing changes: Files = [:], match: String = matches[0]) -> CheckReport {
+        func texts(_ files: Files, in folder: String) -> [SourceText] {
+            files.sorted(by: <).map { CheckFixture.text($1, name: "\(folder)/\($0)", isNamed: false) }
+        }
+        let policy = """
+            apiVersion: interlock.dev/v1alpha1
+            kind: GuardPolicy
+            metadata: {name: shop}
+            spec: {match: {\(match)}, bounds: {maxGPUs: 16}}
+            """
+        var input = CheckFixture.input([], policies: [policy, CheckFixture.prices])
+        input.subjects = texts(base.merging(changes) { $1 }, in: "deploy")
+        input.base = texts(base, in: ".base/deploy")
+        return input.report(CheckFixture.settings { $0.isNamespaceAssumed = true })
+    }
+
+    @Test("passes if no workload has changed", arguments: matches)
+    func unchanged(match: String) {
+        let settings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {level: debug}}"
+        for files in [Self.plain, Self.overlay] {
+            #expect(report(files, match: match).answer == .allowed)
+            #expect(report(files, changing: ["settings.yaml": settings], match: match).answer == .allowed)
+        }
+    }
+
+    @Test(
+        "passes with a patch that is not a valid object, until that changes",
+        arguments: [
+            "- {op: replace, path: /spec/replicas, value: 2}",
+            "{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 2}}",
+            "{apiVersion: interlock.dev/v1alpha1, kind: GPUNodePool, metadata: {name: a}, spec: {replicas: 2}}",
+        ])
+    func patches(patch: String) {
+        let files = Self.plain.merging(["patch.yaml": patch]) { $1 }
+        #expect(report(files).answer == .allowed)
+        #expect(report(files, changing: ["patch.yaml": patch.replacing("2", with: "99")]).answer == .invalid)
+        #expect(report(files, match: "misspelled: true").answer == .invalid)
+    }
+
+    @Test(
+        "fails if a workload may have changed, and advises kustomize build",
+        arguments: [
+            ["web.yaml": deployment(replicas: 99)], ["x/web.yaml": deployment(replicas: 99)],
+            ["y/web.yaml": deployment(replicas: 1)], ["x/hpa.yaml": autoscaler(99)],
+            ["web.yaml": deployment(replicas: 2), "x/web.yaml": deployment(replicas: 1)],
+            ["kustomization.yaml": "namespace: shop\nreplicas: [{name: web, count: 99}]\n"],
+        ], matches)
+    func changed(changes: [String: String], match: String) {
+        let result = report(Self.overlay, changing: changes, match: match)
+        #expect(result.answer == .invalid)
+        #expect(result.findings.contains { $0.rule == "check/kustomize" })
+    }
+}
