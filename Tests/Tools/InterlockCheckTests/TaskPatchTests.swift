@@ -1,5 +1,8 @@
+import Gate
+import InterlockAPI
 import InterlockClient
 import JSON
+import KubeCore
 import Testing
 
 @testable import InterlockCheck
@@ -52,6 +55,17 @@ struct TaskPatchTests {
     func printed(change: (old: String, new: String, patch: String), isStored: Bool) throws {
         let patch = try #require(try Self.patches(change.old, change.new, isStored: isStored).first)
         #expect(try WriteFixture.object(patch.yaml) == WriteFixture.object(Self.deployment(change.patch)))
+    }
+
+    @Test("--type json prints the JSON patch of 0.3.0, without the live object")
+    func jsonPatch() throws {
+        let old = try WriteFixture.object(Self.deployment("{name: a, image: a}"))
+        let new = try WriteFixture.object(Self.deployment("{name: a, image: b}"))
+        var task = AgentTask(metadata: ObjectMeta(name: "task", namespace: "shop"), spec: AgentTaskSpec())
+        task.spec.writes = [ObjectWrite(from: old, to: new).requested(named: "write")]
+        let document = try #require(try TaskPatch.documentsWithJSONPatches(of: task).first)
+        #expect(document.hasPrefix("# JSON patch for Deployment shop/two\n"))
+        #expect(try JSONPatch(WriteFixture.object(document)).apply(to: old) == new)
     }
 
     @Test(

@@ -15,29 +15,65 @@ package struct TaskPatch {
     /// Nil for a deletion.
     private let change: ContentChange?
 
+    private init(_ target: ChangeTarget, of task: AgentTask, change: ContentChange?) {
+        self.target = target
+        key = ObjectKey(namespace: task.metadata.namespace, name: target.name)
+        self.change = change
+    }
+
     /// The changes that describe a lasting state. Jobs, restarts and connections to pods do not.
     ///
     /// - Parameters:
     ///   - task: with the whole patches of its writes.
     ///   - targets: the objects that its writes update, by the name of the write.
     package static func all(of task: AgentTask, targets: [String: JSONValue]) throws -> [TaskPatch] {
+        let patches: [TaskPatch] =
+            try ofChanges(task) + task.spec.writes.compactMap { try of($0, in: task, live: targets[$0.name]) }
+        guard !patches.isEmpty else { throw nothingToPatch }
+        return patches
+    }
+
+    /// The YAML documents of a task, in which each direct update is the JSON patch that the task stores. Such a patch
+    /// addresses list elements by position, and so needs no live object.
+    package static func documentsWithJSONPatches(of task: AgentTask) throws -> [String] {
+        var documents: [String] = try ofChanges(task).map(\.yaml)
+        for write in task.spec.writes {
+            if write.verb == .update {
+                let title: String = TaskPatch(write.target, of: task, change: nil).title
+                documents.append(
+                    "# JSON patch for \(title)\n" + JSONValue.array(write.patch.map(JSONValue.object)).yaml())
+            } else if let patch = try of(write, in: task, live: nil) {
+                documents.append(patch.yaml)
+            }
+        }
+        guard !documents.isEmpty else { throw nothingToPatch }
+        return documents
+    }
+
+    private static var nothingToPatch: ClientError {
+        ClientError(.invalid, "the task changes nothing that a manifest describes")
+    }
+
+    private static func ofChanges(_ task: AgentTask) throws -> [TaskPatch] {
         guard task.spec.lease == nil else {
             throw ClientError(.invalid, "the task is a lease, which never changes a manifest and ends automatically")
         }
-        var parts: [(ChangeTarget, ContentChange?)] = task.spec.changes.filter { $0.operation != .run }.map { change in
+        return task.spec.changes.filter { $0.operation != .run }.map { change in
             let fields: JSONValue = [change.target.kind.contentField: .object(change.content ?? [:])]
-            return (change.target, change.operation == .delete ? nil : ContentChange(before: [:], after: fields))
+            return TaskPatch(
+                change.target, of: task,
+                change: change.operation == .delete ? nil : ContentChange(before: [:], after: fields))
         }
-        for write in task.spec.writes where write.verb != .connect {
-            let change: ContentChange? =
-                write.verb == .delete ? nil : try change(of: write, live: targets[write.name], task.status)
-            if change.map({ $0.before != $0.after }) ?? true { parts.append((write.target, change)) }
-        }
-        guard !parts.isEmpty else {
-            throw ClientError(.invalid, "the task changes nothing that a manifest describes")
-        }
-        return parts.map {
-            TaskPatch(target: $0, key: ObjectKey(namespace: task.metadata.namespace, name: $0.name), change: $1)
+    }
+
+    /// Nil if the write changes nothing that lasts.
+    private static func of(_ write: RequestedWrite, in task: AgentTask, live: JSONValue?) throws -> TaskPatch? {
+        switch write.verb {
+        case .connect: return nil
+        case .delete: return TaskPatch(write.target, of: task, change: nil)
+        case .create, .update:
+            let change: ContentChange = try change(of: write, live: live, task.status)
+            return change.before == change.after ? nil : TaskPatch(write.target, of: task, change: change)
         }
     }
 

@@ -143,6 +143,7 @@ struct WriteVerdict: Sendable {
         guard outcome != .undecided else { return .undecided(reason) }
         // `kubectl diff` is a dry run, and shows nothing if it fails.
         if outcome == .approvalNeeded, write.review.isDryRun {
+            // The manual promises these first words to scripts that use a dry run as a gate.
             let first = "Interlock would require approval for this write: \(headline)"
             return WriteAnswer(warnings: [first, "Interlock: \(reason)"] + advice.map { "Interlock: \($0)" })
         }

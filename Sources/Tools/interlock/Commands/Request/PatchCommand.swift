@@ -18,6 +18,10 @@ struct PatchCommand: AsyncParsableCommand {
               interlock patch slow-down -n shop --write deploy/
             """)
 
+    enum PatchType: String, ExpressibleByArgument, CaseIterable {
+        case strategic, json
+    }
+
     @OptionGroup var target: ObjectArguments
 
     @Option(
@@ -25,10 +29,14 @@ struct PatchCommand: AsyncParsableCommand {
             "Edit the manifests in this file or directory, preserving their comments. Repeatable.", valueName: "path"))
     var write: [String] = []
 
+    @Option(help: "The form in which to print an agent's direct update: a strategic merge patch or a JSON patch.")
+    var type: PatchType = .strategic
+
     @OptionGroup var connection: ConnectionOptions
 
     func validate() throws {
         if write.contains("-") { throw ValidationError("--write requires a file or a directory") }
+        if type == .json, !write.isEmpty { throw ValidationError("--write prints no patch; omit --type json") }
     }
 
     func run() async throws {
@@ -37,8 +45,9 @@ struct PatchCommand: AsyncParsableCommand {
             guard object.task != nil else { throw CommandExit.error("\(object.title) is not a task") }
             var task = try AgentTask(json: try await session.named(AgentTask.kind, object.metadata.key))
             task.spec = try await session.opened(task.spec)
+            if type == .json { return Self.show(try TaskPatch.documentsWithJSONPatches(of: task)) }
             let patches = try TaskPatch.all(of: task, targets: try await session.updatedTargets(of: task.spec))
-            guard !write.isEmpty else { return print(patches.map(\.yaml).joined(separator: "---\n"), terminator: "") }
+            guard !write.isEmpty else { return Self.show(patches.map(\.yaml)) }
             var edits = ManifestEdits(try InputFiles.texts(of: write))
             let results = try patches.map { (title: $0.title, edit: try $0.apply(to: &edits)) }
             try edits.write()
@@ -47,4 +56,6 @@ struct PatchCommand: AsyncParsableCommand {
             for warning in results.flatMap(\.edit.warnings) { Terminal.writeError("interlock: warning: \(warning)") }
         }
     }
+
+    private static func show(_ documents: [String]) { print(documents.joined(separator: "---\n"), terminator: "") }
 }
