@@ -57,19 +57,25 @@ package struct RecordedVerdicts: Sendable {
 
     /// The latest first.
     package var entries: [Entry] {
-        let own: [Entry] = records.flatMap { record in
+        var own: [Entry] = records.flatMap { record in
             Self.entries(of: record)
         }
-        let others: [StoppedWrite] = counted.recent.filter { write in
-            !own.contains { entry in
+        var others: [Entry] = []
+        for write in counted.recent {
+            let recorded: Int? = own.firstIndex { entry in
                 entry.namespace == write.namespace && entry.group.user == write.user && entry.group.source == .write
                     && entry.group.outcome == write.outcome
                     && (entry.group.summary.hasPrefix(write.summary)
                         || entry.group.occurrences.contains { $0.at.withoutFraction == write.at })
             }
+            if let recorded {
+                // A policy can show a write some seconds before the record does, and links from that time must still work.
+                own[recorded].earlierIDs.append(VerdictGroup(write).id)
+            } else {
+                others.append(Entry(namespace: write.namespace, group: VerdictGroup(write)))
+            }
         }
-        return (own + others.map { Entry(namespace: $0.namespace, group: VerdictGroup($0)) })
-            .sorted { $0.group.lastAt > $1.group.lastAt }
+        return (own + others).sorted { $0.group.lastAt > $1.group.lastAt }
     }
 
     /// A record keeps the restarts of two versions of a workload apart, for previews. To a reader, they are repeats.

@@ -103,6 +103,25 @@ struct WritesPageTests {
         #expect(pages.allSatisfy { $0.words.contains("Denied by alice") == (secondsLater > 0) })
     }
 
+    @Test("the link to a write that only a policy had counted still works when the record has it")
+    func earlyLink() throws {
+        let recorded = try verdicts()
+        let group = try #require(recorded.entries.first?.group)
+        var write = StoppedWrite()
+        write.at = Self.now
+        write.namespace = "shop"
+        write.user = group.user ?? ""
+        write.summary = group.summary
+        write.outcome = group.outcome
+        var policy = recorded.policies[0]
+        policy.status.writes?.recent = [write]
+        func entries(_ records: [VerdictRecord]) -> [RecordedVerdicts.Entry] {
+            RecordedVerdicts(records, policies: [policy], since: Timestamp(seconds: 0)).entries
+        }
+        let early = try #require(entries([]).first?.group.id)
+        #expect(entries(recorded.records).first { $0.earlierIDs.contains(early) }?.group.id == group.id)
+    }
+
     @Test("a write counts once, and one that only a policy has counted is reported as missing", arguments: [0, 2, 5])
     func counted(byPolicy count: Int) throws {
         let overview = WriteOverview(of: try verdicts(counted: count), days: 7)
