@@ -55,6 +55,7 @@ package struct CheckInput: Sendable {
         report.remarks =
             reading + judge.findingsOfSkipped() + InputFiles.SkippedFile.notes(skipped)
             + (base?.remarks(on: set) ?? []) + uncounted.remarks + judge.remarks
+        report.remarks += set.kustomizeWarnings
         if !policies.isEmpty, judge.policyCount == 0, !reading.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(
@@ -63,8 +64,6 @@ package struct CheckInput: Sendable {
                     message: "there is no GuardPolicy in the files of --policy",
                     place: SourcePlace(source: policies[0].name)))
         }
-        report.remarks += set.kustomizeAdvice(
-            beside: base, isInvalid: report.findings.contains { $0.level == .invalid })
         report.policyCount = judge.policyCount
         report.unchanged = judge.unchanged
         return report

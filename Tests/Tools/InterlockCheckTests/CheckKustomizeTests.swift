@@ -61,6 +61,15 @@ struct CheckKustomizeTests {
         }
     }
 
+    @Test("never passes without saying that it has not applied the kustomizations")
+    func warns() {
+        let transformer = "{apiVersion: builtin, kind: ReplicaCountTransformer, metadata: {name: n}}"
+        for changes in [[:], ["count.yaml": transformer]] {
+            let findings = report(Self.plain, changing: changes).findings
+            #expect(findings.contains { $0.rule == "check/kustomize" && $0.level == .warning })
+        }
+    }
+
     @Test(
         "passes with a patch that is not a valid object, until that changes",
         arguments: [

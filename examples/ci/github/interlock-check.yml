@@ -48,9 +48,9 @@ jobs:
             mkdir ".base/$MANIFESTS"
             for overlay in $KUSTOMIZATIONS; do
               file="$MANIFESTS/overlay-${overlay//\//_}.yaml"
-              # A new overlay has no base.
+              # A change can add or delete an overlay. One that neither side has is an error.
               [ ! -d ".base/$overlay" ] || kubectl kustomize ".base/$overlay" >".base/$file"
-              kubectl kustomize "$overlay" >"$file"
+              if [ -d "$overlay" ] || [ ! -d ".base/$overlay" ]; then kubectl kustomize "$overlay" >"$file"; fi
             done
           fi
           mkdir -p "$MANIFESTS" ".base/$MANIFESTS"

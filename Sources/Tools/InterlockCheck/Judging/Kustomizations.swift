@@ -16,8 +16,8 @@ extension BaseSide {
 }
 
 extension CheckInput {
-    /// The findings from reading the files. If a kustomize repository has not changed at all, no change can escape the
-    /// check, so the errors that its base has too do not fail it. `BaseSide.remarks` reports those as warnings.
+    /// The findings from reading the files. If no file of a kustomize repository has changed, the errors that its base
+    /// has too do not fail the check. `BaseSide.remarks` reports those as warnings.
     func readingFindings(of set: ManifestSet, beside earlier: BaseSide?) -> [CheckFinding] {
         guard let earlier, !set.kustomizations.isEmpty, plans.isEmpty, base?.map(\.bytes) == subjects.map(\.bytes)
         else { return set.findings }
@@ -30,19 +30,15 @@ extension CheckInput {
 }
 
 extension ManifestSet {
-    /// Advises building the kustomizations, if they have changed or may be the cause of invalid input.
-    func kustomizeAdvice(beside base: BaseSide?, isInvalid: Bool) -> [CheckFinding] {
-        let hasChanged: Bool = base?.hasKustomizations(of: self) == false
-        guard !kustomizations.isEmpty, hasChanged || isInvalid else { return [] }
-        let cause: String =
-            hasChanged
-            ? "a kustomization differs from the base, and its effect was not checked"
-            : "the namespaces and patches of kustomizations are not applied"
+    /// A kustomization can refer to files that the check does not read, so even equal files do not prove that nothing changed.
+    var kustomizeWarnings: [CheckFinding] {
+        guard !kustomizations.isEmpty else { return [] }
+        let message: String = """
+            kustomizations are not applied, so this check misses what their namespaces, patches, transformers and other \
+            directories change; check the output of kustomize build instead of these files
+            """
         return [
-            CheckFinding(
-                level: .warning, rule: "check/kustomize",
-                message: "\(cause); check the output of kustomize build instead of these files",
-                place: SourcePlace(source: ""))
+            CheckFinding(level: .warning, rule: "check/kustomize", message: message, place: SourcePlace(source: ""))
         ]
     }
 }

@@ -13,8 +13,8 @@ struct MissingName: Sendable, Hashable {
     /// Existing objects that the requester may read, the most similar first.
     var others: [String]
 
-    /// - Parameter plain: a message that begins with `title`. Its advice on how to create the object is left out if
-    ///   another name is likely meant.
+    /// - Parameter plain: a message that begins with `UnavailableTarget.missing`. Its advice on how to create the object
+    ///   is left out if another name is likely meant.
     func message(from plain: String) -> String {
         let title = UnavailableTarget.missing(kind, name: name, namespace: namespace)
         guard plain.hasPrefix(title), let first = others.first else { return plain }

@@ -1,0 +1,22 @@
+"""The step of the example workflows that builds kustomize overlays."""
+
+import re
+
+from project import ROOT, ProjectTest
+
+
+class Overlays(ProjectTest):
+    def test_an_overlay_can_be_added_or_deleted_but_not_misspelled(self):
+        self.stand_in("kubectl", 'cat "$2/built"')
+        for overlay in "a/kept", "a/new", ".base/a/kept", ".base/a/old":
+            self.write(f"{overlay}/built", f"{overlay}\n")
+        for workflow in "github/interlock-check.yml", "gitlab/interlock.gitlab-ci.yml":
+            with self.subTest(workflow):
+                text = (ROOT / "examples/ci" / workflow).read_text()
+                step = re.search(r'^( +)if \[ -n "\$KUSTOMIZATIONS".*?^\1fi$', text, re.M | re.S)[0]
+                script = f'set -e\n{step}\ncat "$MANIFESTS"/* ".base/$MANIFESTS"/*'
+                self.assertEqual(
+                    self.shell(script, KUSTOMIZATIONS="a/kept a/new a/old"),
+                    (0, ["a/kept", "a/new", ".base/a/kept", ".base/a/old"]),
+                )
+                self.assertNotEqual(self.shell(script, KUSTOMIZATIONS="a/kept a/nwe")[0], 0)
