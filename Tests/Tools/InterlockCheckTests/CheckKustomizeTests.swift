@@ -1,3 +1,5 @@
+import Gate
+import InterlockAPI
 import Testing
 
 @testable import InterlockCheck
@@ -59,6 +61,26 @@ struct CheckKustomizeTests {
             #expect(report(files, match: match).answer == .allowed)
             #expect(report(files, changing: ["settings.yaml": settings], match: match).answer == .allowed)
         }
+    }
+
+    @Test("accepts a copy of the base as its policies, and still sees what has changed")
+    func deployedPolicies() {
+        let policy = """
+            apiVersion: interlock.dev/v1alpha1
+            kind: GuardPolicy
+            metadata: {name: shop}
+            spec: {match: {kinds: [Deployment.apps]}, bounds: {maxGPUs: 16}}
+            """
+        let base = [policy, CheckFixture.prices, Self.deployment(replicas: 1)]
+        func check(_ files: [String]) -> CheckReport {
+            var input = CheckFixture.input(files, policies: base)
+            input.base = input.policies
+            return input.report(CheckFixture.settings())
+        }
+        #expect(check(base).answer == .allowed)
+        #expect(check([policy, Self.deployment(replicas: 99)]).answer == .denied)
+        #expect(check([policy]).changes.map { $0.request?.changes.first?.operation } == [.delete])
+        #expect(check([policy.replacing("16", with: "99"), Self.deployment(replicas: 99)]).answer == .invalid)
     }
 
     @Test("never passes without saying that it has not applied the kustomizations")

@@ -58,6 +58,12 @@ struct InputFolderTests {
         #expect(!report.findings.contains { $0.rule == "manifest/left-out" })
     }
 
+    @Test("a file named Kustomization is read, although it has no extension")
+    func kustomization() throws {
+        let report = try report(["policies/other.yaml": Self.other, "policies/a/Kustomization": "resources: []"])
+        #expect(!report.findings.contains { $0.rule == "manifest/left-out" })
+    }
+
     @Test("files that are not read are in a note with the reason, possible policies first")
     func leftOut() throws {
         let report = try report(

@@ -23,7 +23,8 @@ package struct InputFiles {
 
         func wants(_ name: String) -> Bool {
             switch self {
-            case .manifests: [".yaml", ".yml", ".json"].contains(where: name.lowercased().hasSuffix)
+            case .manifests:
+                name == "Kustomization" || [".yaml", ".yml", ".json"].contains(where: name.lowercased().hasSuffix)
             case .policyTests: Self.isTest(name)
             }
         }

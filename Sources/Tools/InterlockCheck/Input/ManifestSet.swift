@@ -42,6 +42,8 @@ package struct ManifestSet {
     package private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
     /// The same, with those that have no name.
     private(set) var foreign: [(object: ManifestObject, namespace: String)] = []
+    /// Those of them that the files of `--policy` only describe, with their key in `others`.
+    private var described: [(value: JSONValue, namespace: String, key: String)] = []
     /// The kustomization files among those to check. Interlock does not apply them.
     private(set) var kustomizations: [SourceText] = []
     /// The objects that are skipped whatever the policies are.
@@ -65,6 +67,21 @@ package struct ManifestSet {
 
     func subject(ofKind kind: String, _ key: ObjectKey) -> Subject? {
         subjectIndex["\(kind) \(key)"].map { subjects[$0] }
+    }
+
+    /// Drops what the files of `--policy` say about objects that are checked or that the base has. Such an earlier copy
+    /// would hide a change or a deletion.
+    func withoutEarlierCopies(base: ManifestSet?) -> ManifestSet {
+        let titles: Set<String> = Set(
+            (candidates + (base?.candidates ?? [])).map {
+                WorkloadManifest.title(of: $0.object.value, in: $0.namespace)
+            })
+        var set: ManifestSet = self
+        for copy in described where titles.contains(WorkloadManifest.title(of: copy.value, in: copy.namespace)) {
+            if let index = set.others[copy.key]?.firstIndex(of: copy.value) { set.others[copy.key]?.remove(at: index) }
+        }
+        set.described = []
+        return set
     }
 
     /// Turns Audit and Warn into Enforce.
@@ -124,8 +141,9 @@ package struct ManifestSet {
             object.value["metadata"]?["name"] = .string("\(prefix)\(generatedNames[key, default: 0])")
         }
         // Files do not say which kinds have no namespace, but the names of those that workloads refer to do.
-        others[object.kind.hasPrefix("Cluster") ? "" : namespace, default: []].append(object.value)
-        guard purpose == .subjects else { return }
+        let key: String = object.kind.hasPrefix("Cluster") ? "" : namespace
+        others[key, default: []].append(object.value)
+        guard purpose == .subjects else { return described.append((object.value, namespace, key)) }
         if !object.name.isEmpty { candidates.append((object, namespace)) }
         if ObjectIdentity(object.value) != .none { foreign.append((object, namespace)) }
     }
@@ -207,10 +225,15 @@ package struct ManifestSet {
         switch object.kind {
         case GuardPolicy.kind.kind:
             let policy = try GuardPolicy(json: json)
+            // A repository that deploys its policies has them both under --policy and among the files to check.
+            if policies.contains(where: { $0.name == policy.metadata.name && $0.spec == policy.spec }) { return false }
             guard isFirst(object, "\(object.kind) \(policy.metadata.name)") else { return false }
             add(policy, object)
         case PriceBook.kind.kind:
             let book = try PriceBook(json: json)
+            if books.contains(where: { $0.metadata.name == book.metadata.name && $0.spec == book.spec }) {
+                return false
+            }
             guard isFirst(object, "\(object.kind) \(book.metadata.name)") else { return false }
             books.append(book)
         case AgentTask.kind.kind where purpose == .subjects:

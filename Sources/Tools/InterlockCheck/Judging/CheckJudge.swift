@@ -31,7 +31,7 @@ struct CheckJudge {
     var checkedWorkloads: Set<String> = []
 
     init(_ set: ManifestSet, live: LiveSide?, base: BaseSide? = nil, settings: CheckSettings) {
-        self.set = set
+        self.set = set.withoutEarlierCopies(base: base?.set)
         self.live = live
         self.base = base
         self.settings = settings
