@@ -55,7 +55,7 @@ package struct CheckInput: Sendable {
         report.remarks =
             reading + judge.findingsOfSkipped() + InputFiles.SkippedFile.notes(skipped)
             + (base?.remarks(on: set) ?? []) + uncounted.remarks + judge.remarks
-        report.remarks += set.kustomizeWarnings
+        report.remarks += kustomizeWarnings
         if !policies.isEmpty, judge.policyCount == 0, !reading.contains(where: { $0.level == .invalid }) {
             // Without this error, a mistyped folder would look like a policy that allows everything.
             report.remarks.append(

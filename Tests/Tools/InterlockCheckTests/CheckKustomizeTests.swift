@@ -83,6 +83,49 @@ struct CheckKustomizeTests {
         #expect(check([policy.replacing("16", with: "99"), Self.deployment(replicas: 99)]).answer == .invalid)
     }
 
+    @Test("checks a workload although an unchanged task names it")
+    func unchangedTask() {
+        let task = """
+            apiVersion: interlock.dev/v1alpha1
+            kind: AgentTask
+            metadata: {name: old}
+            spec:
+              agent: a
+              objective: b
+              justification: c
+              changes: [{name: d, target: {apiVersion: apps/v1, kind: Deployment, name: web}, spec: {replicas: 3}}]
+            """
+        let change = ["web.yaml": Self.deployment(replicas: 99)]
+        for base in [["task.yaml": task], ["task.yaml": task, "web.yaml": Self.deployment(replicas: 1)]] {
+            #expect(report(base, changing: change, match: Self.matches[1]).answer == .denied)
+        }
+    }
+
+    @Test("counts a new autoscaler once", arguments: [16, 17])
+    func newAutoscaler(maximum: Int) {
+        let result = report(Self.plain, changing: ["hpa.yaml": Self.autoscaler(maximum)], match: Self.matches[1])
+        #expect(result.changes.count == 1 && (result.answer == .denied) == (maximum > 16))
+    }
+
+    @Test("warns of a kustomization that only the base or the policies have, and passes their unchanged patches")
+    func elsewhere() {
+        func texts(in folder: String) -> [SourceText] {
+            [
+                ("kustomization.yaml", "resources: []"), ("patch.yaml", "- {op: remove}"),
+                ("policy.yaml", CheckFixture.noA100),
+            ]
+            .map { CheckFixture.text($1, name: "\(folder)/\($0)", isNamed: false) }
+        }
+        var deleted = CheckInput()
+        deleted.base = texts(in: "base")
+        for input in [deleted, CheckInput(policies: texts(in: "base"))] {
+            #expect(input.report(CheckFixture.settings()).findings.contains { $0.rule == "check/kustomize" })
+        }
+        var beside = CheckInput(subjects: texts(in: "head"), policies: texts(in: "base"))
+        beside.base = beside.policies
+        #expect(beside.report(CheckFixture.settings()).answer == .allowed)
+    }
+
     @Test("never passes without saying that it has not applied the kustomizations")
     func warns() {
         let transformer = "{apiVersion: builtin, kind: ReplicaCountTransformer, metadata: {name: n}}"

@@ -46,6 +46,8 @@ package struct ManifestSet {
     private var described: [(value: JSONValue, namespace: String, key: String)] = []
     /// The kustomization files among those to check. Interlock does not apply them.
     private(set) var kustomizations: [SourceText] = []
+    /// The titles of the subjects that the base already has. Such a task is not checked, so its targets must be.
+    var settled: Set<String> = []
     /// The objects that are skipped whatever the policies are.
     private(set) var skipped: SkippedObjects = SkippedObjects()
     /// Labels by the namespace's name.

@@ -13,6 +13,7 @@ struct BaseSide {
     init(_ texts: [SourceText], defaultNamespace: String) {
         var set = ManifestSet(defaultNamespace: defaultNamespace)
         set.add(texts, for: .subjects)
+        set.settled = Set(set.subjects.map(\.title))
         self.set = set
     }
 

@@ -31,7 +31,9 @@ struct CheckJudge {
     var checkedWorkloads: Set<String> = []
 
     init(_ set: ManifestSet, live: LiveSide?, base: BaseSide? = nil, settings: CheckSettings) {
-        self.set = set.withoutEarlierCopies(base: base?.set)
+        var set: ManifestSet = set.withoutEarlierCopies(base: base?.set)
+        set.settled = Set(set.subjects.filter { base?.has($0) == true }.map(\.title))
+        self.set = set
         self.live = live
         self.base = base
         self.settings = settings

@@ -22,17 +22,15 @@ extension CheckInput {
         guard let earlier, !set.kustomizations.isEmpty, plans.isEmpty, base?.map(\.bytes) == subjects.map(\.bytes)
         else { return set.findings }
         let rules: Set<String> = Set(earlier.set.findings.filter { $0.level == .invalid }.map(\.rule))
-        let files: Set<String> = Set(subjects.map(\.name))
+        let files: Set<String> = Set((subjects + (base ?? [])).map(\.name))
         return set.findings.filter {
             $0.level != .invalid || !rules.contains($0.rule) || !files.contains($0.place.source)
         }
     }
-}
 
-extension ManifestSet {
     /// A kustomization can refer to files that the check does not read, so even equal files do not prove that nothing changed.
     var kustomizeWarnings: [CheckFinding] {
-        guard !kustomizations.isEmpty else { return [] }
+        guard texts.contains(where: \.isKustomization) else { return [] }
         let message: String = """
             kustomizations are not applied, so this check misses what their namespaces, patches, transformers and other \
             directories change; check the output of kustomize build instead of these files

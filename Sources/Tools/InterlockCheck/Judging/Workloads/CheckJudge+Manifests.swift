@@ -13,10 +13,14 @@ extension CheckJudge {
             let described = (set.others[namespace] ?? []).filter {
                 !judged.contains(WorkloadManifest.title(of: $0, in: namespace))
             }
+            // An autoscaler that the change adds to a judged workload is part of the change, not of what exists.
+            let files: [JSONValue] = (set.others[namespace] ?? []).filter { object in
+                guard let scaled = policies.workloadKinds.scaling(by: object)?.target else { return true }
+                return !judged.contains(WorkloadManifest.title(of: scaled, in: namespace))
+            }
             let all = NamespaceObjects(
-                [base?.set.others[namespace], set.others[namespace], set.others[""], live?.others[namespace]].flatMap {
-                    $0 ?? []
-                }, policies.workloadKinds)
+                [base?.set.others[namespace], files, set.others[""], live?.others[namespace]].flatMap { $0 ?? [] },
+                policies.workloadKinds)
             for object in (base?.set.others[namespace] ?? []) + described {
                 let change = TargetChange(unchanged: object)
                 guard policies.workloadKinds.mayRunPods(change.kind) else { continue }
@@ -32,7 +36,7 @@ extension CheckJudge {
                 guard !unchangedObjects.contains(WorkloadManifest.title(of: object.value, in: namespace)),
                     let target = policies.workloadKinds.scaling(by: object.value)?.target
                 else { return nil }
-                return WorkloadManifest(namespace: namespace, target: target, object: object).title
+                return WorkloadManifest.title(of: target, in: namespace)
             })
     }
 

@@ -13,7 +13,7 @@ package struct WorkloadManifest {
     /// Where the files define it again. Which definition is applied last is not known.
     var duplicates: [SourcePlace] = []
 
-    var title: String { "\(target.kind.rawValue) \(namespace)/\(target.name)" }
+    var title: String { Self.title(of: target, in: namespace) }
 
     /// The change of a task that writes the manifest.
     package var asChange: TaskChange {
@@ -24,8 +24,11 @@ package struct WorkloadManifest {
     }
 
     static func title(of object: JSONValue, in namespace: String) -> String {
-        let target = NamespaceObjects.target(of: object)
-        return "\(target.kind.rawValue) \(namespace)/\(target.name)"
+        title(of: NamespaceObjects.target(of: object), in: namespace)
+    }
+
+    static func title(of target: ChangeTarget, in namespace: String) -> String {
+        "\(target.kind.rawValue) \(namespace)/\(target.name)"
     }
 
     /// Each workload once. Those that a task of the files changes are that task's starting point, and are left out.
@@ -54,7 +57,7 @@ package struct WorkloadManifest {
     /// The titles of the objects that the tasks of the files change.
     static func targetsOfTasks(in set: ManifestSet, _ kinds: WorkloadKinds) -> [String] {
         set.subjects.flatMap { subject -> [String] in
-            guard case .task(let task) = subject.content else { return [] }
+            guard case .task(let task) = subject.content, !set.settled.contains(subject.title) else { return [] }
             let known = NamespaceObjects(set.others[subject.key.namespace] ?? [], kinds)
             return task.spec.changes.filter { $0.operation != .run }.flatMap { change in
                 let new: JSONValue = [
