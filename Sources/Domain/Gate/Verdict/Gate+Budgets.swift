@@ -48,6 +48,9 @@ extension BudgetOutlook {
             outlook.left = limit - Money(clamping: total.after)
             outlooks.append(outlook.unless(problem))
         }
+        // A request without changes asks whether the budget has room. Near the end of a month the remaining hours still
+        // fit, although every permanent increase would be denied.
+        let changesNothing: Bool = input.request.changes.allSatisfy { $0.before == $0.after }
         return outlooks
             + WindowCheck.all(of: total).map { check in
                 let window: Window = check.kind == .day ? .day : .month
@@ -56,7 +59,8 @@ extension BudgetOutlook {
                 outlook.spent = check.spent?.money
                 outlook.committed = check.committed.money
                 outlook.left = check.left.map { ($0 - check.need).money }
-                outlook.lasting = check.lasts ? nil : check.lastingAfter.money
+                let lasts: Bool = changesNothing ? check.lastingAfter <= check.limit : check.lasts
+                outlook.lasting = lasts ? nil : check.lastingAfter.money
                 outlook.unreservedHourly = check.closable.after > .zero ? check.closable.after.money : nil
                 outlook.closedUntil = check.closing?.until
                 return outlook.unless(problem ?? check.unknown)

@@ -142,6 +142,15 @@ struct BudgetRuleTests {
         #expect(outlooks.allSatisfy { $0.problem == "the budget is in EUR, but the PriceBook is in USD" })
     }
 
+    @Test("without a change, the outlook has a permanent cost that already exceeds the amount")
+    func outlookStanding() {
+        let request = Fixture.request([Fixture.change(to: Fixture.pool(replicas: 2))])
+        let outlooks = Gate.budgets(of: request, in: context(budget(monthly: 100_000), [ledger([])]))
+        // Two nodes at 80: 76800 in the rest of this month, 119040 in the longest one.
+        #expect(outlooks.map(\.lasting) == [Money(119_040)])
+        #expect(outlooks.map(\.left) == [Money(23_200)])
+    }
+
     @Test("the outlook has the permanent cost where only that exceeds the amount")
     func outlookLasting() {
         let empty = ledger([])
