@@ -35,6 +35,30 @@ extension SampleFleet {
         }
     }
 
+    /// Adds one node after the other, each with the pods of another team, and removes both after `interval`.
+    func replaceNodes(_ count: Int, every interval: Duration, in cluster: RealCluster) async throws {
+        for number in nodes..<nodes + count {
+            let name: String = "node-\(number)"
+            let labels: JSONValue = ["node.kubernetes.io/instance-type": .string(Self.instanceType)]
+            let node: JSONValue = [
+                "apiVersion": "v1", "kind": "Node", "metadata": ["name": .string(name), "labels": labels],
+                "status": ["capacity": ["nvidia.com/gpu": "8"]],
+            ]
+            _ = try await cluster.admin.create(.node, object: node)
+            for place in 0..<8 {
+                // No kubelet would complete a graceful deletion.
+                let pod = pod(place, onNode: number).merging(patch: ["spec": ["terminationGracePeriodSeconds": 0]])
+                _ = try await cluster.admin.create(.pod, object: pod)
+            }
+            try await Task.sleep(for: interval)
+            for place in 0..<8 {
+                try await cluster.admin.delete(
+                    .pod, namespace: Self.namespace(number % teams), name: "pod-\(number)-\(place)")
+            }
+            try await cluster.admin.delete(.node, namespace: "", name: name)
+        }
+    }
+
     private func replicaSet(_ node: Int) -> JSONValue {
         let owner: JSONValue = [
             "apiVersion": "apps/v1", "kind": "Deployment", "name": .string("model-\(node)"),

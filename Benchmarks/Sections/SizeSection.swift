@@ -15,18 +15,20 @@ struct SizeSection {
     static func measure(_ sizes: Sizes) async throws -> [Figure] {
         try await RealCluster.with(sizes, hasStillWorkloads: true) { cluster in
             let fleet = SampleFleet(nodes: sizes.nodes, pools: sizes.pools, policies: sizes.policies)
-            try await fleet.createPools(in: cluster)
+            let isKept: Bool = try await !cluster.admin.listAll(GuardPolicy.kind).items.isEmpty
+            if !isKept { try await fleet.createPools(in: cluster) }
             let pools = Informer.documents(GPUNodePool.kind, in: cluster)
             let following = Task { await pools.run() }
             defer { following.cancel() }
-            let admission = try await fill(fleet, cluster, pools)
+            let filling: [Figure] = isKept ? [] : [try await fill(fleet, cluster, pools)]
             let watch = try await TaskWatch(cluster)
             return try await ControllerProcess.with(in: cluster) { controller in
                 let section = SizeSection(
                     cluster: cluster, controller: controller, pools: pools, watch: watch, sizes: sizes)
-                var figures = [admission]
+                var figures = filling
                 figures += try await section.start()
                 figures += try await section.rest()
+                figures += try await section.churn(in: fleet)
                 figures += try await section.editPolicy()
                 figures += try await section.editPrice()
                 figures.append(try await section.admit(in: fleet))
@@ -94,18 +96,42 @@ struct SizeSection {
         ]
     }
 
+    private func churn(in fleet: SampleFleet) async throws -> [Figure] {
+        Progress.say("  changing nodes and pods")
+        return try await withThrowingTaskGroup(of: Void.self) { [cluster] group in
+            let (start, before) = (UsageMeter(), try controller.usage())
+            group.addTask { try await fleet.replaceNodes(20, every: .seconds(1), in: cluster) }
+            try await Task.sleep(for: .seconds(10))
+            let verdict: Timing = try await verdict()
+            try await group.waitForAll()
+            let share: Double = (try controller.usage().processor - before.processor) / start.spent.wall
+            return [
+                Figure(.size, "a verdict while nodes and pods change", verdict),
+                Figure(.size, "processor while nodes and pods change", share * 100, "% of one"),
+            ]
+        }
+    }
+
     /// Each of these tasks reserves money in the ledgers of three budgets.
     private func admit(in fleet: SampleFleet) async throws -> Figure {
         Progress.say("  admissions")
         _ = try await controller.waitUntilIdle(limit: sizes.patience)
+        let unraised: [String] = fleet.pools(ofTeam: 1).filter { name in
+            let key = ObjectKey(namespace: SampleFleet.namespace(1), name: name)
+            return pools.store[key]?.document.integer(at: "spec", "replicas") != 9
+        }
+        guard !unraised.isEmpty else {
+            throw BenchmarkError(description: "earlier runs have raised all pools; use a new BENCH_FOLDER")
+        }
         let timing = try await watch.admission(
-            by: Asker(namespace: SampleFleet.namespace(1)), pools: fleet.pools(ofTeam: 1).prefix(5),
+            by: Asker(namespace: SampleFleet.namespace(1)), pools: unraised.prefix(5),
             limit: sizes.patience)
         return Figure(.size, "an admission", timing)
     }
 
     private func editPolicy() async throws -> [Figure] {
-        let patch: JSONValue = ["spec": ["bounds": ["maxNodesPerPool": 999]]]
+        let limit: Int = try await 1_000 - generation(of: GuardPolicy.kind, RealCluster.widePolicy)
+        let patch: JSONValue = ["spec": ["bounds": ["maxNodesPerPool": limit.json]]]
         return try await edit("a policy for all pools", GuardPolicy.kind, RealCluster.widePolicy, patch, until: "idle")
         {
             try await controller.waitUntilIdle(limit: 2 * sizes.patience)
@@ -115,12 +141,19 @@ struct SizeSection {
     private func editPrice() async throws -> [Figure] {
         func cost(_ pool: CachedObject<JSONValue>) -> String? { pool.document.string(at: "status", "hourlyCost") }
         let before = Dictionary(uniqueKeysWithValues: pools.store.objects.map { ($0.key, cost($0)) })
-        let patch: JSONValue = ["spec": ["prices": [["gpuClass": "nvidia-h100-80gb", "hourly": "11"]]]]
+        let price: Int = try await 10 + generation(of: PriceBook.kind, "list")
+        let patch: JSONValue = ["spec": ["prices": [["gpuClass": "nvidia-h100-80gb", "hourly": .string("\(price)")]]]]
         return try await edit("the price of all pools", PriceBook.kind, "list", patch, until: "each pool shows it") {
             try await Waiting.until(limit: 3 * sizes.patience, every: .milliseconds(500)) {
                 pools.store.objects.allSatisfy { cost($0) == "0" || before[$0.key] != cost($0) }
             }
         }
+    }
+
+    /// Each run on a kept cluster has to write another value.
+    private func generation(of kind: ResourceKind, _ name: String) async throws -> Int {
+        let object: JSONValue = try await cluster.admin.get(kind, namespace: "", name: name)
+        return Int(object[path: "metadata", "generation"]?.integerValue ?? 1)
     }
 
     private func edit(
