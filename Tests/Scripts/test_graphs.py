@@ -7,6 +7,7 @@ import sys
 from project import ProjectTest
 
 CONTROLLERS = "Sources/Operator/Controllers"
+GATE = "Sources/Domain/Gate"
 
 
 class GraphTest(ProjectTest):
@@ -24,6 +25,8 @@ class Folders(GraphTest):
         order = (self.project / "Scripts/check/folder-graph").read_text().split("ORDER = [")[1].split("]")[0]
         for folder in re.findall(r'"(.*)"', order):
             self.swift(f"{folder}/Empty.swift", "")
+        for part in "Basics", "Pricing", "Inputs", "Accounting", "Plans", "Verdicts", "Records":
+            self.write(f"{GATE}/{part}/Empty.swift", "")
         self.swift("Shared/Runtime/Base.swift", "struct Base {}")
         self.swift(
             self.HIGH,
@@ -80,7 +83,7 @@ class Folders(GraphTest):
                 self.assertEqual(self.check(text), (0, []))
 
     def test_a_member_of_an_imported_module_is_no_arrow(self):
-        self.write("Sources/Domain/Gate/Delay.swift", "public struct Delay {\n    public static let soon = 1\n}")
+        self.write(f"{GATE}/Basics/Delay.swift", "public struct Delay {\n    public static let soon = 1\n}")
         self.assertEqual(self.check("import Gate\nwait(.soon)"), (0, []))
 
     def test_the_steps_of_a_resource_may_use_each_other_and_resources_may_not(self):
@@ -89,6 +92,15 @@ class Folders(GraphTest):
         self.assertEqual(self.check(""), (0, []))
         self.swift("Resources/GPUNodePool/Pool.swift", "let step: Step")
         self.assertEqual(self.check("")[0], 1)
+
+    def test_the_parts_of_the_gate_depend_one_way(self):
+        self.write(f"{GATE}/Pricing/Prices/Price.swift", "struct Price {}")
+        self.write(f"{GATE}/Plans/Changes/Plan.swift", "struct Plan { let price: Price }")
+        self.assertEqual(self.check(""), (0, []))
+        self.write(f"{GATE}/Pricing/Prices/Back.swift", "let plan: Plan")
+        status, lines = self.check("")
+        self.assertEqual(status, 1)
+        self.assertIn("Back.swift:1: Plan is declared in Plans, which stands above Pricing", lines[0])
 
     def test_a_folder_without_a_place_fails(self):
         for path in "Resources/Other/New.swift", "Shared/New.swift", "New.swift":

@@ -140,7 +140,7 @@ extension WriteJudge {
             "\(lead) AgentTask \(key.name)." + (link(key).map { " Approvers can open \($0)" } ?? "")
         ]
         if write.write.verb == .create, !write.review.isOfHelmHistory,
-            GrantedFields.kinds.contains(write.write.target.kind)
+            TargetKind.grantable.contains(write.write.target.kind)
         {
             verdict.advice.append(
                 "If more such writes will follow, or the name changes each time, ask the approver to make it a grant, or run: interlock grant request --help"

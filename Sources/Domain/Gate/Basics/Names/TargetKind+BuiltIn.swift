@@ -1,0 +1,18 @@
+import InterlockAPI
+
+extension TargetKind {
+    static let service: TargetKind = TargetKind(group: "", name: "Service")
+    static let claim: TargetKind = TargetKind(group: "", name: "PersistentVolumeClaim")
+    static let deployment: TargetKind = TargetKind(group: "apps", name: "Deployment")
+    static let statefulSet: TargetKind = TargetKind(group: "apps", name: "StatefulSet")
+    static let daemonSet: TargetKind = TargetKind(group: "apps", name: "DaemonSet")
+    static let cronJob: TargetKind = TargetKind(group: "batch", name: "CronJob")
+    static let ingress: TargetKind = TargetKind(group: "networking.k8s.io", name: "Ingress")
+}
+
+extension TargetKind {
+    /// A DaemonSet cannot be stopped, and roles or cloud identities can already refer to the name of a new service account.
+    package static let grantable: [TargetKind] = [
+        .pod, .job, .cronJob, .deployment, .statefulSet, .service, .configMap, .secret,
+    ]
+}

@@ -1,0 +1,43 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Other objects of a target's namespace, as far as the effects of its change depend on them.
+package struct Neighbors: Sendable, Hashable {
+    /// The objects of one kind that have these labels.
+    package struct Query: Sendable, Hashable {
+        package let kind: ResourceKind
+        package var labels: [String: String] = [:]
+
+        static func pods(_ labels: [String: String] = [:]) -> Query {
+            Query(kind: ResourceKind(group: "", version: "v1", kind: "Pod", plural: "pods"), labels: labels)
+        }
+
+        static let services = Query(kind: ResourceKind(group: "", version: "v1", kind: "Service", plural: "services"))
+        static let cronJobs = Query(
+            kind: ResourceKind(group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs"))
+        static let budgets = Query(
+            kind: ResourceKind(
+                group: "policy", version: "v1", kind: "PodDisruptionBudget", plural: "poddisruptionbudgets"))
+        static let networkPolicies = Query(
+            kind: ResourceKind(
+                group: "networking.k8s.io", version: "v1", kind: "NetworkPolicy", plural: "networkpolicies"))
+    }
+
+    package enum Answer: Sendable, Hashable {
+        case found([JSONValue])
+        case forbidden
+    }
+
+    /// Empty for files, which have no cluster to ask.
+    package var answers: [Query: Answer] = [:]
+
+    package init() {}
+
+    /// The API server itself refuses an eviction that a disruption budget does not allow, and the client then retries.
+    package static var ofEviction: Neighbors {
+        var neighbors = Neighbors()
+        neighbors.answers[.budgets] = .found([])
+        return neighbors
+    }
+}

@@ -1,0 +1,87 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What the plan for an existing object depends on besides its spec and labels.
+package struct WorkloadState: Sendable, Hashable {
+    package var annotations: [String: String] = [:]
+    /// Nil if the change leaves them as they are, as one that Interlock applies does.
+    package var annotationsBefore: [String: String]?
+    /// Nil if the change leaves the labels as they are.
+    package var relabeling: Relabeling?
+    package var status: JSONValue?
+    /// The kind of the object that controls it, and so restores what a change takes away.
+    package var owner: TargetKind?
+    private var ownerName: String?
+    /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
+    package var references: [String: JSONValue] = [:]
+    /// The minimum replicas of its autoscalers, before and after the change; nil if it has none.
+    package var minReplicasBefore: Int?
+    package var minReplicasAfter: Int?
+
+    /// Whether the change returns the pod template to that of the previous revision.
+    package var restoresRevision: Bool = false
+    /// The same, if a policy has the action UndoRollout for its kind. Otherwise its fields count as other actions.
+    package var isUndo: Bool = false
+
+    package var neighbors: Neighbors = Neighbors()
+    /// For a recorded change, instead of its status and its neighbors.
+    var knownEffects: KnownEffects?
+    var createdAt: Timestamp?
+    /// For a direct creation: the UID that the API server has given the object.
+    package var newUID: String?
+
+    package var managers: ObjectManagers = ObjectManagers()
+
+    var resourceVersion: String?
+    /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
+    package var plannedLease: DurationString?
+    /// The gate sets these two.
+    var lease: PlannedLease?
+    var leaseProblem: String?
+    /// Whether the target was created under the request's grant, or is about to be.
+    package var isGranted: Bool = false
+    /// Under that grant: the UIDs of its objects.
+    package var grantedUIDs: Set<String>?
+
+    /// The labels of an object before and after a change.
+    package struct Relabeling: Sendable, Hashable {
+        let before: [String: String]
+        let after: [String: String]
+
+        /// Nil if they are equal.
+        package init?(from before: [String: String], to after: [String: String]) {
+            guard before != after else { return nil }
+            self.before = before
+            self.after = after
+        }
+    }
+
+    package init() {}
+
+    /// - Parameter object: the whole object.
+    package init(of object: JSONValue) {
+        for (key, value) in object[path: "metadata", "annotations"]?.objectValue ?? [:] {
+            annotations[key] = value.stringValue
+        }
+        status = object["status"]
+        resourceVersion = object[path: "metadata", "resourceVersion"]?.stringValue
+        createdAt = object[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        managers = ObjectManagers(of: object)
+        let controller = Self.controller(in: object[path: "metadata", "ownerReferences"])
+        owner = controller?.kind
+        ownerName = controller?.name
+    }
+
+    /// The controller among the owner references of an object.
+    package static func controller(in references: JSONValue?) -> ChangeTarget? {
+        references?.arrayValue?.first { $0["controller"] == true }.map { owner in
+            ChangeTarget(
+                apiVersion: owner["apiVersion"]?.stringValue ?? "v1", kind: owner["kind"]?.stringValue ?? "",
+                name: owner["name"]?.stringValue ?? "")
+        }
+    }
+
+    /// The workload that it is a part of.
+    var controller: WorkloadID? { owner.flatMap { WorkloadID(owner: $0, ownerName ?? "") } }
+}

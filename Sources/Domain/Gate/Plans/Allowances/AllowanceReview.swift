@@ -1,0 +1,176 @@
+import InterlockAPI
+import KubeCore
+
+/// The actions of one change, checked against the allowances that list them.
+///
+/// An action is allowed if one allowance for it is satisfied. If there are allowances for it and none is satisfied, the
+/// change has High impact.
+struct AllowanceReview: Sendable {
+    /// How long actions count against rates and scale factors.
+    static let window: DurationString = .hours(1)
+
+    /// An allowance with its policy.
+    struct Offer: Sendable {
+        let policy: CompiledPolicy
+        let entry: Allowances.Entry
+
+        /// For the end of a sentence: `that spec.allow[1].maxPerHour of policy shop allows`.
+        func source(_ setting: String) -> String { "that \(entry.field).\(setting) of \(policy.title) allows" }
+    }
+
+    /// The paths of the fields that an allowance lists.
+    private(set) var covered: Set<String> = []
+    /// The bounds that the change exceeds. Each follows the word `it`.
+    private(set) var excess: [String] = []
+    /// The listed actions whose bounds it exceeds.
+    private(set) var exceeded: Set<AllowedAction> = []
+    /// What the ledger remembers if the change is admitted without approval.
+    private(set) var records: [History.Step] = []
+    /// When an earlier action stops counting against an exceeded bound.
+    private(set) var until: Timestamp?
+    /// The policies that allow the change with the action `Any`.
+    private(set) var waivers: Set<String> = []
+    /// Whether a satisfied allowance limits the cost or the GPUs, and so replaces the built-in limits on growth.
+    private(set) var hasCeiling: Bool = false
+    private var listed: Set<AllowedAction> = []
+
+    /// Whether a grant covers the change instead.
+    private(set) var isGranted: Bool = false
+
+    init() {}
+
+    static var granted: AllowanceReview {
+        var review = AllowanceReview()
+        (review.isGranted, review.hasCeiling) = (true, true)
+        return review
+    }
+
+    /// - Parameter estimate: of the whole request, with the requester's recent changes.
+    init(_ decoded: DecodedChange, of request: ChangeRequest, costing estimate: CostEstimate, in context: GateContext) {
+        let change = decoded.change
+        let offers: [Offer] = context.policies.allowing.filter { $0.answer(for: change, of: request) == .surely }
+            .flatMap { policy in
+                policy.allowances.entries.filter { $0.applies(to: change.kind) }.map {
+                    Offer(policy: policy, entry: $0)
+                }
+            }
+        let isRenewal: Bool = change.state.lease?.start == .renewed && change.through == nil
+        guard !offers.isEmpty || !decoded.actions.isEmpty || isRenewal else { return }
+        let bounds = AllowanceBounds(change: decoded, request: request, estimate: estimate, context: context)
+        let own = OwnChanges(decoded: decoded, request: request, context: context)
+        let reverting: [Offer] = offers.listing(.revert)
+        if !reverting.isEmpty, decoded.hasChanges, !isRenewal, own.isReversal,
+            reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })
+        {
+            review(.revert, decoded.differences, reverting, bounds)
+            hasCeiling = true
+            reviewAny(offers.listing(.any), bounds)
+            return
+        }
+        if !reverting.isEmpty, decoded.hasChanges, let record = own.record { records.append(record) }
+        // Either action is enough for a deletion, and a cleanup should not use up the rate of the other.
+        let isCleanup: Bool = decoded.actions.contains { $0.action == .cleanup } && !offers.listing(.cleanup).isEmpty
+        for (action, fields) in decoded.actions where !isCleanup || action == .cleanup {
+            review(action, fields, offers.listing(action), bounds)
+        }
+        if change.through != nil { reviewScaled(offers.listing(.scale).filter(\.entry.isWritten), bounds) }
+        if isRenewal { reviewRenewal(offers, bounds) }
+        reviewValues(offers.listing(.setValue), bounds)
+        reviewAny(offers.listing(.any), bounds)
+        excess = excess.withoutRepetition
+    }
+
+    func lists(_ action: AllowedAction) -> Bool { listed.contains(action) }
+
+    var allowsDeletion: Bool { isGranted || !listed.isDisjoint(with: [.deletePod, .cleanup, .revert]) }
+
+    private mutating func review(
+        _ action: AllowedAction, _ fields: [FieldDifference], _ offers: [Offer], _ bounds: AllowanceBounds
+    ) {
+        if action == .scale {
+            records += bounds.scaleRecords(of: fields)
+        } else if offers.contains(where: { $0.entry.allowance.maxPerHour != nil }) {
+            records.append(bounds.record(of: action))
+        }
+        // Scaling needs no allowance, so its default factor also applies without one.
+        guard !offers.isEmpty else { return action == .scale ? add([bounds.excess(of: .scale, fields, over: [])]) : () }
+        listed.insert(action)
+        covered.formUnion(fields.map(\.path))
+        let joint: [Offer] = offers.filter(\.entry.isJoint)
+        let choices: [[Offer]] = (joint.isEmpty ? [] : [joint]) + offers.filter { !$0.entry.isJoint }.map { [$0] }
+        choose(among: choices, for: action, fields, bounds)
+    }
+
+    /// More time for a workload passes if starting it now would. The cost of an autoscaler's time is not estimated.
+    private mutating func reviewRenewal(_ offers: [Offer], _ bounds: AllowanceBounds) {
+        let change: TargetChange = bounds.change.change
+        let action: AllowedAction = change.state.lease?.ending.isCreated == true ? .create : .scale
+        let listing: [Offer] = change.kind == .horizontalPodAutoscaler ? [] : offers.listing(action)
+        guard !listing.isEmpty else { return excess.append("extends a lease") }
+        choose(among: listing.map { [$0] }, for: action, [], bounds)
+    }
+
+    /// An autoscaler may do to its target what the requester could do itself.
+    private mutating func reviewScaled(_ offers: [Offer], _ bounds: AllowanceBounds) {
+        let fields: [FieldDifference] = bounds.change.differences.filter { $0.path == "/spec/replicas" }
+        guard !offers.isEmpty, bounds.change.hasChanges else { return }
+        covered.formUnion(fields.map(\.path))
+        choose(among: offers.map { [$0] }, for: .scale, fields, bounds)
+    }
+
+    private mutating func choose(
+        among choices: [[Offer]], for action: AllowedAction, _ fields: [FieldDifference], _ bounds: AllowanceBounds
+    ) {
+        let results: [AllowanceBounds.Excess] = choices.map { bounds.excess(of: action, fields, over: $0) }
+        let ceilings: [Ceilings] = zip(choices, results).filter { $1.reasons.isEmpty }.flatMap(\.0)
+            .compactMap(\.entry.allowance.upTo)
+        if [.scale, .create].contains(action), ceilings.contains(where: { $0.hourly != nil || $0.gpus != nil }) {
+            hasCeiling = true
+        }
+        if !results.contains(where: \.reasons.isEmpty) { exceeded.insert(action) }
+        add(results)
+    }
+
+    private mutating func reviewValues(_ offers: [Offer], _ bounds: AllowanceBounds) {
+        let change = bounds.change
+        // A task writes only the data of a ConfigMap, whose keys could pose as any field.
+        guard case .object = change.content, change.change.kind != .configMap || change.change.direct != nil else {
+            return
+        }
+        var isCounted: Bool = false
+        for field in change.differences where !covered.contains(field.path) {
+            let listing = offers.filter { $0.entry.allowance.values.contains { $0.covers(field) } }
+            guard !listing.isEmpty else { continue }
+            covered.insert(field.path)
+            listed.insert(.setValue)
+            isCounted = isCounted || listing.contains { $0.entry.allowance.maxPerHour != nil }
+            add(listing.map { bounds.excess(of: .setValue, [field], over: [$0]) })
+        }
+        if isCounted { records.append(bounds.record(of: .setValue)) }
+    }
+
+    private mutating func reviewAny(_ offers: [Offer], _ bounds: AllowanceBounds) {
+        let change = bounds.change
+        let results = offers.map { change.hasChanges ? bounds.excess(of: .any, [], over: [$0]) : .init() }
+        waivers = Set(zip(offers, results).filter { $1.reasons.isEmpty }.map { $0.0.policy.name })
+        let isAllowedOtherwise =
+            !listed.isEmpty && (allowsDeletion || change.differences.allSatisfy { covered.contains($0.path) })
+        if change.hasChanges, offers.contains(where: { $0.entry.allowance.maxPerHour != nil }) {
+            records.append(bounds.record(of: .any))
+        }
+        if !isAllowedOtherwise || !excess.isEmpty { add(results) }
+    }
+
+    /// Adds the reasons of the allowance that comes closest, unless one is satisfied.
+    private mutating func add(_ results: [AllowanceBounds.Excess]) {
+        guard let closest = results.min(by: { $0.reasons.count < $1.reasons.count }), !closest.reasons.isEmpty else {
+            return
+        }
+        excess += closest.reasons
+        until = (results.map(\.until) + [until]).compactMap(\.self).min()
+    }
+}
+
+extension [AllowanceReview.Offer] {
+    fileprivate func listing(_ action: AllowedAction) -> Self { filter { $0.entry.allowance.actions.contains(action) } }
+}

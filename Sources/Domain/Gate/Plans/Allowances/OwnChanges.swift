@@ -1,0 +1,80 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What a requester has created or changed within the last hour, for the action `Revert`.
+///
+/// The record is in the ledger, which only the controller can write, so an agent cannot claim another's object.
+struct OwnChanges {
+    let decoded: DecodedChange
+    let request: ChangeRequest
+    let context: GateContext
+
+    private var change: TargetChange { decoded.change }
+
+    /// Whether the change stops an object that the requester created, or sets back exactly the fields of one of its changes.
+    var isReversal: Bool {
+        guard change.targetUID != nil, change.through == nil, change.direct?.verb != .connect else { return false }
+        let own: [History.Step] = steps(of: .revert)
+        guard change.operation == .delete || decoded.differences.allSatisfy(\.stopsOrShrinks) else {
+            return own.contains { $0.name == key(of: decoded.differences) }
+        }
+        // With unusual options, a deletion leaves pods behind or does not wait for them.
+        if change.operation == .delete, change.direct?.otherFields.isEmpty == false { return false }
+        return isCreation || own.contains { $0.name == key(of: decoded.differences) }
+    }
+
+    /// Whether the requester created the target.
+    var isCreation: Bool {
+        steps(of: .revert).contains { step in
+            let isPlanned =
+                step.name == plannedName
+                && step.at.map { $0 <= change.state.createdAt ?? Timestamp(seconds: 0) } == true
+            return isPlanned || step.name == change.targetUID.map { "created \($0)" }
+        }
+    }
+
+    /// The fewest replicas from which the requester has scaled the target without approval.
+    var earlierReplicas: Int? {
+        steps(of: .scale).filter { $0.name == "\(change.kind.rawValue)/\(change.target)/spec/replicas" }.map(\.lowest)
+            .min()
+    }
+
+    private func steps(of action: AllowedAction) -> [History.Step] {
+        let author = History.Step(.operation(action), by: request, at: context.now)
+        return context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
+            .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }
+            .steps
+    }
+
+    /// What to remember about the change; nil if nothing can revert it.
+    var record: History.Step? {
+        guard change.through == nil, change.operation != .delete, change.direct?.verb != .connect else { return nil }
+        // An object has no UID yet when its task is admitted.
+        guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
+        return step(key(of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) }))
+    }
+
+    private var plannedName: String { String("planned \(change.kind.rawValue)/\(change.target)".prefix(400)) }
+
+    /// With the UID, so that the digest does not confirm a guess at a hidden value.
+    private func key(of differences: [FieldDifference]) -> String {
+        let content: JSONValue = [.string(change.targetUID ?? ""), differences.sorted { $0.path < $1.path }.json]
+        return "changed \(ContentDigest.sha256(content).suffix(32))"
+    }
+
+    /// It counts toward no rate.
+    private func step(_ name: String) -> History.Step {
+        var step = History.Step(.operation(.revert), by: request, at: context.now)
+        step.name = name
+        return step
+    }
+}
+
+extension History.Step {
+    var isOwnCreation: Bool { isOwnChange && name?.hasPrefix("changed ") == false }
+}
+
+extension FieldDifference {
+    fileprivate var stopsOrShrinks: Bool { FieldChange(path: path, from: from, to: to).stopsOrShrinks }
+}

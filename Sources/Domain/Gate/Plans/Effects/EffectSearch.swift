@@ -1,0 +1,117 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Finds what a change of a workload, a Service or a ConfigMap would destroy or interrupt. docs/reference/impact.md
+/// lists the effects.
+///
+/// It is pure: what it needs from the cluster and does not have, it notes in `unasked`, and assumes to be empty.
+struct EffectSearch {
+    let decoded: DecodedChange
+    let kinds: WorkloadKinds
+    private(set) var found: [FoundEffect] = []
+    private(set) var unasked: [Neighbors.Query] = []
+    /// Whether the result depends on a status that the change does not have.
+    private(set) var lacksStatus: Bool = false
+    /// Whether it deletes a pod or a Job that has finished or never started.
+    private(set) var isCleanup: Bool = false
+
+    var change: TargetChange { decoded.change }
+    var isDeletion: Bool { change.operation == .delete }
+
+    init(_ decoded: DecodedChange, under policies: PolicySet, searchesSelectors: Bool = false) {
+        self.decoded = decoded
+        kinds = policies.workloadKinds
+        if let known = change.state.knownEffects {
+            found = known.found
+            isCleanup = known.isCleanup
+            return
+        }
+        guard case .object = decoded.content, change.direct?.verb != .connect,
+            ProtectedKinds.reason(change.kind) == nil
+        else { return }
+        if change.before != nil { searchExisting() }
+        // Without an allowance for them, labels need approval anyway.
+        if searchesSelectors || policies.needsLabelEffects || change.state.grantedUIDs != nil, change.through == nil,
+            !isDeletion
+        {
+            searchSelectors()
+        }
+    }
+
+    private mutating func searchExisting() {
+        searchClaims()
+        guard change.through == nil else { return }
+        switch change.kind {
+        case .configMap: searchConfigMap()
+        case .service: searchService()
+        case .pod: if isDeletion { searchPod() }
+        case .job: searchJob()
+        default:
+            guard kinds.mayRunPods(change.kind) else { return }
+            searchWorkload()
+            searchPortNames()
+        }
+    }
+
+    mutating func add(_ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false) {
+        let effect = PlannedEffect(type, text)
+        if !found.contains(where: { $0.effect == effect }) {
+            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork))
+        }
+    }
+
+    mutating func markAsCleanup() { isCleanup = true }
+
+    /// The status of the target; nil in a file.
+    mutating func status() -> JSONValue? {
+        if change.state.status == nil, change.targetUID == nil { lacksStatus = true }
+        return change.state.status
+    }
+
+    /// Nil unless the objects were read. Forbidden is not empty, so it becomes an effect of its own.
+    mutating func answer(to query: Neighbors.Query) -> [JSONValue]? {
+        switch change.state.neighbors.answers[query] {
+        case .found(let objects)?: return objects
+        case .forbidden?: add(.unknown, "has unknown effects, because Interlock may not list \(query.kind.plural)")
+        case nil: if !unasked.contains(query) { unasked.append(query) }
+        }
+        return nil
+    }
+
+    mutating func pods(labelled labels: [String: String] = [:]) -> [NeighborPod] {
+        (answer(to: .pods(labels)) ?? []).map(NeighborPod.init)
+    }
+
+    /// `a, b and 3 more`. Agents choose the names, so any that could pass for a part of the sentence is left out.
+    static func list(_ names: [String]) -> String {
+        let shown: [String] = names.withoutRepetition.filter { $0.split(separator: " ").allSatisfy(\.isPlainName) }
+        let rest: Int = Set(names).count - min(shown.count, 3)
+        return (shown.prefix(3) + (rest > 0 ? ["\(rest) more"] : [])).inWords
+    }
+
+    static func name(of object: JSONValue) -> String { object[path: "metadata", "name"]?.stringValue ?? "" }
+
+    /// What a verdict without a cluster rests on; nil if it assumes nothing.
+    var assumption: String? {
+        let kinds: [String] = unasked.map(\.kind.kind).withoutRepetition
+        let parts: [String] =
+            (lacksStatus ? ["none of its pods is running"] : [])
+            + (kinds.isEmpty ? [] : ["no \(kinds.joined(separator: " or ")) depends on it"])
+        return parts.isEmpty ? nil : "for \(decoded.title), it is assumed that \(parts.inWords)"
+    }
+}
+
+extension KnownEffects {
+    init(of change: TargetChange, under policies: PolicySet) {
+        let search = EffectSearch(DecodedChange(change), under: policies, searchesSelectors: true)
+        self.init(found: search.found, isCleanup: search.isCleanup, isPartial: !search.unasked.isEmpty)
+    }
+}
+
+extension PolicySet {
+    /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
+    package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
+        change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
+    }
+}

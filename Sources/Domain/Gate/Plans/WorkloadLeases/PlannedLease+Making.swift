@@ -1,0 +1,164 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Text
+
+extension PlannedLease {
+    /// Nil if the change has no end.
+    fileprivate static func of(_ change: TargetChange, in request: ChangeRequest, _ context: GateContext)
+        throws(WorkloadEnding.Refusal) -> PlannedLease?
+    {
+        let kinds: WorkloadKinds = context.policies.workloadKinds
+        let running: WorkloadLease? = context.commitments.leases.first {
+            $0.isRunning(on: change, in: request.namespace)
+        }
+        if let grant = request.grant, change.state.isGranted {
+            let left: Int64 = max(1, grant.status.until.second - context.now.second)
+            return PlannedLease(
+                length: .seconds(left), ending: try .stopping(change), mostTotal: grant.status.left(at: context.now))
+        }
+        let annotation: String? = change.state.annotations[InterlockKey.lease]
+        let isNewlyAnnotated: Bool =
+            change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
+        let annotated: DurationString? = try length(in: annotation)
+        // The Jobs of a task that leases nodes end by their deadlines, and the nodes go with the task.
+        let ofTask: DurationString? = request.changes.contains(where: \.kind.isOwn) ? nil : request.lease
+        let asked: DurationString? = ofTask ?? annotated
+        let byDefault: DurationString? =
+            annotation == "none"
+            ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
+        guard asked != nil || byDefault != nil || running != nil else { return nil }
+        let isAskedAnew: Bool = asked != nil && (ofTask != nil || isNewlyAnnotated)
+        do throws(WorkloadEnding.Refusal) {
+            if change.state.annotations[InterlockKey.keep] != nil {
+                throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")
+            }
+            // A running lease that stops the whole workload takes back any change of it.
+            let added: WorkloadEnding? = running?.ending.isCreated == true ? running?.ending : try .of(change, kinds)
+            var lease: PlannedLease
+            if let running {
+                guard isAskedAnew || added != nil else { return nil }
+                lease = PlannedLease(
+                    length: (isAskedAnew ? asked : running.duration) ?? Grant.longest,
+                    ending: added?.following(running.ending) ?? running.ending,
+                    start: isAskedAnew ? .renewed : .continued, since: running.from)
+            } else if let added, let length = asked ?? byDefault {
+                lease = PlannedLease(length: length, ending: added)
+            } else if let asked, isNewlyAnnotated, let recent = try recentEnding(of: change, in: request, context) {
+                // The increase was admitted without an end, so an end for it adds nothing.
+                lease = PlannedLease(length: asked, ending: recent)
+            } else {
+                return nil
+            }
+            try lease.confirmEnd(of: change, kinds)
+            return lease
+        } catch {
+            // Without a lease, the change is judged as a permanent one.
+            if asked == nil { return nil }
+            throw error
+        }
+    }
+
+    private static func length(in annotation: String?) throws(WorkloadEnding.Refusal) -> DurationString? {
+        guard let annotation, annotation != "none" else { return nil }
+        guard let length = DurationString(parsing: annotation), LeasedChange.problem(length) == nil else {
+            throw WorkloadEnding.Refusal(
+                message: "its annotation \(InterlockKey.lease) must be a duration such as 90m, 4h or 2d, or none")
+        }
+        return length
+    }
+
+    /// How to take back what the requester has created or scaled up within the last hour.
+    private static func recentEnding(of change: TargetChange, in request: ChangeRequest, _ context: GateContext)
+        throws(WorkloadEnding.Refusal) -> WorkloadEnding?
+    {
+        let own = OwnChanges(decoded: DecodedChange(change), request: request, context: context)
+        if own.isCreation { return try .stopping(change) }
+        guard let replicas = own.earlierReplicas else { return nil }
+        var earlier = change
+        earlier.before?["replicas"] = replicas.json
+        return try .of(earlier, context.policies.workloadKinds)
+    }
+
+    /// A lease is a promise about money, so nothing that costs may outlast it.
+    private func confirmEnd(of change: TargetChange, _ kinds: WorkloadKinds) throws(WorkloadEnding.Refusal) {
+        guard ending.isCreated != true else { return }
+        var ended = change
+        ended.after = change.after?.merging(patch: ending.remainder(for: change.after) ?? [:])
+        guard kinds.mayGrow(by: [ended]) else { return }
+        throw WorkloadEnding.Refusal(
+            message: "the change adds GPUs other than by adding replicas, so a lease cannot take them back")
+    }
+
+    /// The change as if the workload had nothing of the lease yet.
+    func judged(_ change: TargetChange) -> TargetChange {
+        guard start == .renewed, change.through == nil else { return change }
+        var whole = change
+        whole.before =
+            ending.isCreated == true ? nil : change.before?.merging(patch: ending.remainder(for: change.before) ?? [:])
+        return whole
+    }
+}
+
+extension ChangeRequest {
+    /// The request with the lease of each change, or the reason why it cannot have the one that it asks for.
+    func withLeases(in context: GateContext) -> ChangeRequest {
+        var request = self
+        for (index, change) in changes.enumerated()
+        where change.operation != .delete && change.isLeasable(context.policies.workloadKinds) {
+            do throws(WorkloadEnding.Refusal) {
+                guard let lease = try PlannedLease.of(change, in: self, context) else { continue }
+                // The pods that an autoscaler adds end with the lease of that autoscaler.
+                for other in changes.indices where changes[other].stepName == change.name {
+                    request.changes[other].state.lease = lease
+                }
+            } catch {
+                request.changes[index].state.leaseProblem = error.message
+            }
+        }
+        return request
+    }
+
+    /// Whether a change, or the objects on which it acts, may get more GPUs.
+    func addsGPUs(with change: TargetChange, _ kinds: WorkloadKinds) -> Bool {
+        changes.contains { $0.stepName == change.name && kinds.mayGrow(by: [$0]) }
+    }
+}
+
+extension PolicySet {
+    /// The shortest lease of the allowances for a change that adds GPUs.
+    fileprivate func defaultLease(for change: TargetChange, of request: ChangeRequest) -> DurationString? {
+        let action: AllowedAction = change.before == nil ? .create : change.isResumption ? .resume : .scale
+        let lengths: [DurationString] = allowing.flatMap { policy in
+            policy.allowances.entries.compactMap { entry in
+                guard let length = entry.allowance.lease, policy.answer(for: change, of: request) == .surely else {
+                    return nil
+                }
+                return entry.applies(action, to: change.kind) || entry.applies(.any, to: change.kind) ? length : nil
+            }
+        }
+        return lengths.min().flatMap { request.addsGPUs(with: change, workloadKinds) ? $0 : nil }
+    }
+}
+
+extension WorkloadLease {
+    var id: WorkloadID { WorkloadID(kind, name) }
+
+    /// Whether the entry is about the target of a change, and has not ended.
+    func isAbout(_ change: TargetChange, in place: String) -> Bool {
+        endedAt == nil && namespace == place && kind == change.kind && name == change.target && change.targetUID != nil
+            && (uid == nil || uid == change.targetUID)
+    }
+
+    /// An exhausted budget promises no end, because it can be raised.
+    fileprivate func isRunning(on change: TargetChange, in place: String) -> Bool {
+        policy == nil && isAbout(change, in: place)
+    }
+}
+
+extension Gate {
+    /// The changes of a request that Interlock would have to end later.
+    package static func leasedChanges(of request: ChangeRequest, in context: GateContext) -> [TargetChange] {
+        request.withLeases(in: context).changes.filter { $0.state.lease != nil && $0.through == nil }
+    }
+}

@@ -1,0 +1,151 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension Gate {
+    /// Plans a request and decides on it.
+    ///
+    /// Every matching policy is checked, and the strictest decision wins. Nothing is thrown: missing or wrong input becomes a
+    /// denial with a message. Takes time in proportion to the changes times the policies, for any number of committed pools.
+    /// Only the message about a missing price looks through pools: those without one, up to the first that the policy matches.
+    public static func assess(_ request: ChangeRequest, in context: GateContext) -> Assessment {
+        assess(request, GateInput(request, in: context))
+    }
+
+    static func assess(_ request: ChangeRequest, _ input: GateInput) -> Assessment {
+        let context: GateContext = input.context
+        var findings = PolicyFindings()
+        for policy in context.policies.policies {
+            if let scope = PolicyScope(policy, of: input) { findings.add(PolicyReview(scope, of: input)) }
+        }
+        let window = input.window(of: findings.enforced.map(\.policy))
+
+        let isAudited = context.policies.audits(request)
+        var rules =
+            isAudited ? [] : BuiltInRules.verdicts(for: input, worstCase: input.estimate.worstCase(over: window))
+        rules += NodePoolGrants.denials(of: input)
+        rules += OpenKinds.denials(of: input, findings.enforced)
+        rules += OpenKinds.sandboxDenials(of: input, findings.enforced)
+        rules += findings.rules
+        var requirements = findings.requirements
+        if !isAudited, let impact = input.impact(except: findings.answered), impact >= .high {
+            let (verdict, requirement) = BuiltInRules.baseline(impact: impact)
+            rules.append(verdict)
+            requirements.append(requirement)
+        }
+        if let grant = request.grant, input.changes.allSatisfy(\.allowances.isGranted) {
+            // Its approvers have met these rules in advance.
+            let met: Set<String> = Set(findings.contents.filter { grant.hasMet($0.key, $0.value) }.keys)
+            rules.removeAll { $0.decision == .requireApproval && met.contains($0.name.description) }
+            requirements.removeAll { met.contains($0.rule) }
+        }
+        if requirements.isEmpty, let (verdict, requirement) = BuiltInRules.renewal(in: input, findings.enforced) {
+            rules.append(verdict)
+            requirements.append(requirement)
+        }
+        if request.requester == nil, request.isRequesterUnknowable {
+            requirements = requirements.map(\.askingOneForRequester)
+        }
+        for index in rules.indices where rules[index].decision == .requireApproval {
+            rules[index].content = findings.contents[rules[index].name.description]?.digest
+        }
+        var verdict = VerdictStatus()
+        verdict.decision = rules.map(\.decision).max() ?? .allow
+        verdict.rules = rules
+        verdict.warnings = findings.warnings
+
+        var assessment = Assessment(
+            plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
+            advisories: findings.advisories)
+        assessment.uncounted = findings.uncounted
+        assessment.contents = findings.contents
+        assessment.reviewDigests =
+            assessment.plan.reviewDigest.map { digest in
+                [
+                    digest,
+                    EarlierDigests.forReview(
+                        of: request, cost: assessment.plan.cost, rules: rules, contents: findings.contents) ?? digest,
+                ]
+            } ?? []
+        let ends =
+            input.changes.flatMap { [$0.sum?.until ?? $0.workload?.sumChangesAt, $0.allowances.until] } + [
+                input.requesterSum?.until
+            ]
+        assessment.sumChangesAt = ends.compactMap(\.self).min()
+        assessment.assumptions = input.changes.compactMap(\.assumption)
+        assessment.shortages = input.shortages
+        assessment.uid = request.uid
+        assessment.involved = InvolvedPerson.all(in: request, input.changes)
+        assessment.identities = context.policies.identities
+        assessment.breakGlass = findings.breakGlass
+        assessment.autonomy = findings.autonomy
+        assessment.verification = findings.verification
+        assessment.evidence = findings.evidence
+        assessment.subjects = findings.subjects
+        return assessment
+    }
+
+    private static func plan(of input: GateInput, over window: DurationString, _ rules: [RuleVerdict]) -> PlanStatus {
+        var plan = PlanStatus()
+        plan.impact = input.impact
+        plan.cost = input.estimate.planCost(over: window)
+        plan.changes = zip(input.changes, input.impacts).map { planned($0, impact: $1, of: input) }
+        plan.unknownCost = input.estimate.unknown
+        if let sum = input.requesterSum, let currency = input.estimate.currency,
+            let first = input.changes.firstIndex(where: { $0.increase(in: input.request, input.context) != nil })
+        {
+            let total = sum.summary(total: input.summedEstimate.hourlyDelta, currency: currency)
+            plan.changes[first].sum = [plan.changes[first].sum, total].compactMap(\.self).joined(separator: "; ")
+        }
+        if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
+        let terms = PlanTerms(of: plan, intent: PlanDigest.intent(of: input.request), rules: rules)
+        plan.terms = terms
+        plan.digest = terms.digest
+        plan.reviewDigest = PlanDigest.forReview(of: input.request, cost: plan.cost, rules: rules)
+        plan.source = input.request.source
+        plan.purpose = PlanDigest.ofPurpose(input.request)
+        return plan
+    }
+
+    private static func planned(_ change: DecodedChange, impact: Impact, of input: GateInput) -> PlannedChange {
+        var planned = PlannedChange()
+        planned.name = change.change.name
+        planned.kind = change.change.kind
+        planned.target = change.change.target
+        planned.uid = change.change.targetUID
+        planned.operation = change.change.operation
+        planned.impact = impact
+        planned.effect = change.effect
+        planned.effects = change.harms
+        if change.change.through == nil { planned.lease = change.change.state.lease?.length }
+        planned.routine = change.actions.compactMap(\.action.operation)
+        planned.verb = change.change.direct?.verb
+        if change.change.direct != nil { planned.hourlyIncrease = input.hourlyIncrease(of: change) }
+        planned.owners = change.owners
+        planned.evictions = change.change.evictions
+        planned.unlisted = FieldSummary.named(change.unlisted)
+        planned.sum =
+            change.sum?.summary(at: input.context.prices) ?? change.workload?.sum(in: input.context.prices.currency)
+        if let workload = change.workload, workload.summary != nil {
+            planned.gpusBefore = workload.before.unknownGPUs == nil ? workload.before.gpus : nil
+            planned.gpusAfter = workload.after.unknownGPUs == nil ? workload.after.gpus : nil
+        }
+        planned.impliedReplicas = FieldSummary.impliedReplicas(of: change)
+        FieldSummary.describe(change, of: input.request, in: &planned)
+        return planned
+    }
+
+    /// No change of a task can have this name.
+    static let sandboxChange: String = "spec.sandbox"
+
+    private static func sandbox(of warmPool: String) -> PlannedChange {
+        var planned = PlannedChange()
+        planned.name = sandboxChange
+        planned.kind = .sandboxClaim
+        planned.target = warmPool
+        planned.impact = ImpactTable.sandbox
+        planned.effect = "a sandbox from warm pool \(warmPool)"
+        planned.differences = [FieldDifference(path: "/spec/warmPoolRef/name", from: nil, to: .string(warmPool))]
+        return planned
+    }
+}
