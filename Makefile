@@ -54,6 +54,10 @@ bench-writes: bootstrap-tests ## Measure an agent's write against a person's, wi
 	swift build --disable-default-traits --configuration release --product interlock
 	INTERLOCK=.build/release/interlock Scripts/suites/e2e --benchmark
 
+bench-leases: bootstrap-tests ## Measure the cost of an agent's write beside 300 leases, and 20 agents at once
+	swift build --disable-default-traits --configuration release --product interlock
+	python3 Benchmarks/leases.py .build/release/interlock
+
 soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000, or ARGS='--seeds 50 --from 200 --rate 400'
 	Scripts/suites/soak $(ARGS)
 
@@ -77,4 +81,4 @@ bootstrap: ## Install the system packages that are missing (apt or dnf)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer bench-writes soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer bench-writes bench-leases soak fuzz package image bootstrap bootstrap-tests clean

@@ -15,12 +15,13 @@ struct SizeSection {
     static func measure(_ sizes: Sizes) async throws -> [Figure] {
         try await RealCluster.with(sizes, hasStillWorkloads: true) { cluster in
             let fleet = SampleFleet(nodes: sizes.nodes, pools: sizes.pools, policies: sizes.policies)
-            let isKept: Bool = try await !cluster.admin.listAll(GuardPolicy.kind).items.isEmpty
-            if !isKept { try await fleet.createPools(in: cluster) }
+            // A kept cluster has one policy after `createPools`, and all of them after `fill`.
+            let policies: Int = try await cluster.admin.listAll(GuardPolicy.kind).items.count
+            if policies == 0 { try await fleet.createPools(in: cluster) }
             let pools = Informer.documents(GPUNodePool.kind, in: cluster)
             let following = Task { await pools.run() }
             defer { following.cancel() }
-            let filling: [Figure] = isKept ? [] : [try await fill(fleet, cluster, pools)]
+            let filling: [Figure] = policies > 1 ? [] : [try await fill(fleet, cluster, pools)]
             let watch = try await TaskWatch(cluster)
             return try await ControllerProcess.with(in: cluster) { controller in
                 let section = SizeSection(

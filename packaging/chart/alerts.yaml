@@ -68,6 +68,13 @@ groups:
     annotations:
       summary: At least a fifth of the direct writes of agents get no verdict, or the probe gets none.
       description: Check that one controller stays the leader and has enough CPU, and that the other replicas reach it.
+  - alert: InterlockKindUnreadable
+    expr: max(interlock_stuck{reason="KindUnreadable"}) > 0
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: The controller cannot list pods, nodes or a kind of workload, so increases wait and spend may not be measured.
+      description: The controller's log names the kind. Let the controller list and watch it, or repair its API.
   - alert: InterlockHaltLost
     expr: max(interlock_stuck{reason="HaltLost"}) > 0
     labels: {severity: critical}

@@ -10,7 +10,7 @@ import Planning
 extension LiveSide {
     /// The input of the gate, as a previewer has read it.
     package init(_ previewer: PlanPreviewer) throws {
-        self.init(snapshot: previewer.snapshot(), caveat: previewer.caveat)
+        self.init(snapshot: try previewer.snapshot(), caveat: previewer.caveat)
         if let problem = snapshot.problem { throw ClientError(.invalid, problem) }
     }
 

@@ -24,7 +24,7 @@ extension PlanFiles {
             client: session.client, requester: .caller(try await session.caller().user),
             expected: try admission(controller), namespace: controller
         ) { [policies] previewer in
-            if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
+            if let problem = try previewer.snapshot().problem { throw ClientError(.invalid, problem) }
             return try await previewer.previews(
                 of: policies, since: since, records: verdicts.records,
                 missing: verdicts.gaps.map { ($0.namespace, $0.reason) }

@@ -9,6 +9,7 @@ import KubeCore
 package struct ControllerReport: Sendable, Hashable {
     package enum Fault: String, Sendable, CaseIterable {
         case cachesUnusable = "CachesUnusable"
+        case kindUnreadable = "KindUnreadable"
         case noProgress = "NoProgress"
         case clockSetBack = "ClockSetBack"
         case certificateLost = "CertificateLost"
@@ -25,7 +26,7 @@ package struct ControllerReport: Sendable, Hashable {
 
     /// What a fault is about. The raw values name the lines of `status`.
     package enum Part: String, Sendable, CaseIterable {
-        case controller, webhook, journal, restore
+        case controller, caches, webhook, journal, restore
     }
 
     package static let annotation = "interlock.dev/health"
@@ -90,6 +91,7 @@ extension ControllerReport.Fault {
             .writesWithoutVerdict:
             .webhook
         case .journalNotWritten, .journalNotCopied: .journal
+        case .kindUnreadable: .caches
         case .haltLost: .restore
         }
     }
@@ -101,6 +103,12 @@ extension ControllerReport.Fault {
                 .leaderNotReconciling,
                 "the leader is not admitting changes because its caches are out of date or contain an unreadable object",
                 ObservedObject.checkController
+            )
+        case .kindUnreadable:
+            (
+                .kindUnreadable,
+                "the controller cannot list a kind that costs depend on, so the increases and measurements that need it wait",
+                "the controller's log names the kind; let the controller list and watch it, or repair its API"
             )
         case .noProgress:
             (

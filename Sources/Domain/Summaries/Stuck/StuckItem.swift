@@ -12,6 +12,7 @@ package enum StuckReason: String, Sendable, Hashable, CaseIterable {
     case certificateLost = "CertificateLost"
     case webhookUnreachable = "WebhookUnreachable"
     case writesWithoutVerdict = "WritesWithoutVerdict"
+    case kindUnreadable = "KindUnreadable"
     case journalNotWritten = "JournalNotWritten"
     case taskWithoutVerdict = "TaskWithoutVerdict"
     case deletionBlocked = "DeletionBlocked"

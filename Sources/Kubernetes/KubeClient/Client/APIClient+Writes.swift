@@ -71,6 +71,18 @@ extension APIClient {
         return try await perform(call)
     }
 
+    /// A JSON patch of the status. Returns only the metadata, so that the response does not grow with the object.
+    package func jsonPatchStatus(
+        _ kind: ResourceKind, namespace: String, name: String, patch: JSONValue, fieldManager: String
+    ) async throws(APIError) -> JSONValue {
+        var call = try call("patch", "PATCH", kind, namespace: namespace, name: name, subresource: "status")
+        call.query = .write(dryRun: false, fieldManager: fieldManager, fieldValidation: .strict)
+        call.contentType = "application/json-patch+json"
+        call.body = patch.bytes()
+        call.accept = ObjectContent.metadata.acceptForWrite
+        return try await perform(call)
+    }
+
     /// A JSON patch (RFC 6902): an array of operations. A failed `test` returns 422.
     public func jsonPatch(
         _ kind: ResourceKind, namespace: String = "", name: String, patch: JSONValue, subresource: String? = nil,

@@ -110,6 +110,16 @@ public struct APIClusterClient: ClusterClient {
         try await merge(reference, patch, into: .status, answer: .metadata)
     }
 
+    public func patchStatus(_ reference: ResourceReference, operations: [JSONValue]) async throws -> JSONValue {
+        do {
+            return try await client.jsonPatchStatus(
+                reference.kind, namespace: reference.key.namespace, name: reference.key.name, patch: .array(operations),
+                fieldManager: Self.manager)
+        } catch {
+            throw Self.statusOrError(error)
+        }
+    }
+
     private func merge(
         _ reference: ResourceReference, _ patch: JSONValue, into part: PatchedPart, answer: ObjectContent
     ) async throws -> JSONValue {

@@ -31,6 +31,9 @@ public protocol ClusterClient: Sendable {
     /// Patches the status of an object. Returns the object, or only its metadata, which is enough for most callers.
     func mergeStatus(_ reference: ResourceReference, _ patch: JSONValue) async throws -> JSONValue
 
+    /// The same with the operations of a JSON patch (RFC 6902).
+    func patchStatus(_ reference: ResourceReference, operations: [JSONValue]) async throws -> JSONValue
+
     /// Deletes the object with this UID; if `resourceVersion` is given, only if the object has not changed since.
     /// Succeeds if the object does not exist.
     func delete(_ reference: ResourceReference, uid: String, resourceVersion: String?) async throws
@@ -71,6 +74,11 @@ extension ClusterClient {
 
     public func mergeStatus(_ reference: ResourceReference, _ patch: JSONValue) async throws -> JSONValue {
         try await merge(reference, patch, into: .status)
+    }
+
+    /// For clients that have only merge patches: the controller then sends one of those.
+    public func patchStatus(_ reference: ResourceReference, operations: [JSONValue]) async throws -> JSONValue {
+        throw Status(code: 415, reason: "UnsupportedMediaType", message: "this client does not send JSON patches")
     }
 
     /// For clients that know no kinds but their own: checks of other objects have no result.

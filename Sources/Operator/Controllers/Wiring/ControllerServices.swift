@@ -19,11 +19,11 @@ struct ControllerServices: Sendable {
     let queryErrors = QueryErrors()
     let driftBackoff = DriftBackoff()
     let taskMemory = TaskMemory()
-    let steadyUsage: SteadyUsage = SteadyUsage()
     /// The optional parts are nil only in tests of a single reconciler.
     var capacity: ProviderCache?
     var nodes: (any PoolMachineSource)?
     var history: PoolHistory?
+    var runningSpend: RunningSpend?
     var modelCosts: ModelCosts?
     var provisioningTimeout = Duration.seconds(1_800)
     var checks: CheckMeasurement?
@@ -42,7 +42,7 @@ struct ControllerServices: Sendable {
     var ledgers: Ledgers {
         Ledgers(
             context: context, lock: lock, machines: nodes, history: history, modelCosts: modelCosts,
-            requests: ledgerRequests, steady: steadyUsage)
+            requests: ledgerRequests, running: runningSpend)
     }
 
     var pipeline: AdmissionPipeline { AdmissionPipeline(admission: admission, ledgers: ledgers) }
@@ -75,7 +75,8 @@ extension ControllerServices {
         self.context.fleets = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)
         history = PoolHistory(cluster, now: context.now)
-        cluster.pools.onChange { [steadyUsage] change in steadyUsage.forget(change.key) }
+        // After the two above, which must have seen a change before the pool is counted again.
+        runningSpend = RunningSpend(following: cluster, capacity)
         modelCosts = ModelCosts(cluster.tasks, now: context.now)
         provisioningTimeout = configuration.provisioningTimeout
         checks = CheckMeasurement(

@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Planning
+import Synchronization
 
 /// Which changes cause which objects to be reconciled.
 extension Controllers {
@@ -19,6 +20,7 @@ extension Controllers {
         connectLedgers(cluster)
         connectDeletedPolicies(cluster)
         connectWorkloadLeases(cluster)
+        connectLists(cluster)
         fieldManagers.watch(cluster.agents) { change in
             guard case .added(let agent) = change else { return [] }
             return [FieldManagerReconciler.key(for: agent)].compactMap(\.self)
@@ -31,9 +33,30 @@ extension Controllers {
         }
     }
 
+    /// Resumes everything that may have waited for a list.
+    private func connectLists(_ cluster: ClusterCache) {
+        cluster.workloads.onListed { [self] in
+            for key in cluster.policies.store.keys + [LedgerOwner.clusterKey] { ledgers.enqueue(key) }
+            for key in cluster.policies.store.keys { policies.enqueue(key) }
+            for key in cluster.tasks(in: [.planning, .awaitingApproval, .applying, .rollingBack]) { tasks.enqueue(key) }
+            for key in cluster.awaitingAdmission(cluster.pools) { pools.enqueue(key) }
+            for key in WorkloadLeaseReconciler.keys(in: cluster) { workloadLeases.enqueue(key) }
+        }
+    }
+
     private func connectWorkloadLeases(_ cluster: ClusterCache) {
-        workloadLeases.watch(cluster.ledgers) {
-            $0.key.name == SpendLedger.workloadsName ? WorkloadLeaseReconciler.keys(in: cluster) : []
+        // Every write of an agent changes this ledger, and concerns the leases of one namespace at most.
+        let seen: Mutex<[WorkloadLease]> = Mutex([])
+        workloadLeases.watch(cluster.ledgers) { change in
+            guard change.key.name == SpendLedger.workloadsName else { return [] }
+            let new: [WorkloadLease] = cluster.workloadLeases
+            let old: [WorkloadLease] = seen.withLock { exchange(&$0, with: new) }
+            guard new != old else { return [] }
+            return new.difference(from: old).map { change in
+                switch change {
+                case .insert(_, let lease, _), .remove(_, let lease, _): ObjectKey(name: lease.namespace)
+                }
+            }
         }
         workloadLeases.watch(cluster.tasks) { change in
             let status: PackedJSON? = change.object.document["status"]
@@ -82,10 +105,6 @@ extension Controllers {
             }
             if isCounted { ledgers.enqueue(LedgerOwner.workloadsKey(of: key.namespace)) }
         }
-        // No ledger is counted before the pods and their owners have been listed.
-        cluster.workloads.onListed { [ledgers] in
-            for key in cluster.policies.store.keys + [LedgerOwner.clusterKey] { ledgers.enqueue(key) }
-        }
         // A deleted ledger is created again.
         ledgers.watch(cluster.ledgers) { change in
             guard case .deleted(let old) = change else { return [] }
@@ -98,7 +117,7 @@ extension Controllers {
             else { return [] }
             return [LedgerOwner.clusterKey]
         }
-        tasks.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.tasks(in: [.planning]) : [] }
+        tasks.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.tasks(in: [.planning, .awaitingApproval]) : [] }
         pools.watch(cluster.ledgers) { $0.becomesCurrent ? cluster.awaitingAdmission(cluster.pools) : [] }
     }
 

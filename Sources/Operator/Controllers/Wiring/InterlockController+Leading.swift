@@ -32,6 +32,7 @@ extension InterlockController {
     ///
     /// - Parameter client: must have the term as its fence.
     public func lead(_ term: LeaderTerm, of shard: Int = 0, through client: APIClient) async {
+        if shard == 0 { await workloads.confirm() }
         guard let leadership, await confirmCaches(in: term, of: shard) else { return }
         // First, so that the next leader knows of this term if it ends in a crash.
         await journal?.beginTerm(admits: shard == 0)

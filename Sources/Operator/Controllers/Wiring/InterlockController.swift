@@ -9,8 +9,8 @@ import ServiceLifecycle
 /// Interlock's controller: all reconcilers and their caches.
 ///
 /// Of several processes, one works at a time, or one on each shard (`ControllerElection`, `ShardMap`). One process
-/// makes all admissions, one after the other, so that two changes never use the same part of a budget. All state is in
-/// the API server, so the process can be stopped at any time.
+/// makes all admissions, one after the other, so that two changes never use the same part of a budget. Admissions are stored
+/// in the API server, so the process can be stopped at any time.
 public final class InterlockController: Service {
     let cluster: ClusterCache
     let controllers: Controllers
@@ -23,7 +23,7 @@ public final class InterlockController: Service {
     let health: HealthMonitor
     let capacity: ProviderCache
     let writes: WriteEndpoint
-    private let workloads: WorkloadWatcher
+    let workloads: WorkloadWatcher
     let journal: Journal?
     private let verdicts: VerdictRecorder?
     let now: @Sendable () -> Timestamp
@@ -160,6 +160,9 @@ public final class InterlockController: Service {
         guard case .none(let reason)? = monitor?.trustBasis.trust else { return nil }
         return reason
     }
+
+    /// Whether pods, nodes and workloads are still being listed for the first time. For the readiness check.
+    package var isLoadingWorkloads: Bool { cluster.workloads.isLoading }
 
     /// Why this process has never found the admission policies of its version; nil once it has. A rolling update waits
     /// for this. It must not wait for `approvalProblem`, which only a leader of the new version can clear.

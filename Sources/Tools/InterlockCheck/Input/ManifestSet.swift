@@ -42,7 +42,7 @@ package struct ManifestSet {
     package private(set) var candidates: [(object: ManifestObject, namespace: String)] = []
     /// The same, with those that have no name.
     private(set) var foreign: [(object: ManifestObject, namespace: String)] = []
-    /// Those of them that the files of `--policy` only describe, with their key in `others`.
+    /// The entries of `others` that the files of `--policy` only describe, with their key there.
     private var described: [(value: JSONValue, namespace: String, key: String)] = []
     /// The kustomization files among those to check. Interlock does not apply them.
     private(set) var kustomizations: [SourceText] = []

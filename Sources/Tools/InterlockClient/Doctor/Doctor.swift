@@ -40,7 +40,7 @@ package struct Doctor: Sendable {
             let lease = try await session.find(.lease, namespace: namespace, name: "interlock-controller")
             report = Diagnosis.report(in: lease, now: .systemNow())
             return Diagnosis.work(ofLeader: lease, in: namespace, now: .systemNow())
-                + (report?.stuck { $0.part == .restore } ?? []).map(DoctorFinding.init)
+                + (report?.stuck { [.caches, .restore].contains($0.part) } ?? []).map(DoctorFinding.init)
         }
         var tasks: TaskStorage?
         try await check("stuck") {

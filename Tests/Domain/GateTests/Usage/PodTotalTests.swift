@@ -89,12 +89,12 @@ struct PodTotalTests {
     @Test("the sums of workloads outlast a pool's change of size, but not one of its provider")
     func rememberedSums() {
         var commitments = Commitments(pools: World().pools)
-        let (key, first) = (ObjectKey(namespace: "shop", name: "own"), PoolRoom(commitments).basis)
+        let (key, first) = (ObjectKey(namespace: "shop", name: "own"), commitments.index.revision)
         commitments[key]?.admitted?.replicas = 7
         commitments[key]?.machines = [MachineGroup(nodes: 9, like: Fixture.pool())]
-        #expect(PoolRoom(commitments).basis.isSame(as: first))
+        #expect(commitments.index.revision === first)
         commitments[key]?.admitted = Fixture.pool()
-        #expect(!PoolRoom(commitments).basis.isSame(as: first))
+        #expect(commitments.index.revision !== first)
     }
 
     @Test("pods that use the same claim hold its devices once")

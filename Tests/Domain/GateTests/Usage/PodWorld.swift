@@ -1,7 +1,8 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+
+@testable import Gate
 
 /// A cluster with nodes, pods and one ledger, as the controller observes it. A GPU costs 12 on the node `big`, and 1 on
 /// `small`. The pool `own` pays for the node `pooled`.
@@ -22,7 +23,7 @@ struct PodWorld {
     var now = Fixture.now
     var watchedSince: Timestamp? = Fixture.now
     var ledger = SpendLedgerStatus()
-    private var period = SpendLedgerSpec()
+    var period = SpendLedgerSpec()
 
     init(_ edit: (inout GuardPolicySpec) -> Void = { _ in }) {
         var book = Fixture.book(
@@ -63,7 +64,7 @@ struct PodWorld {
         addNode("pooled", "big", gpus: 4, labels: pool)
     }
 
-    private mutating func addNode(_ name: String, _ type: String, gpus: Int, labels: [String: String] = [:]) {
+    mutating func addNode(_ name: String, _ type: String, gpus: Int, labels: [String: String] = [:]) {
         let all = labels.merging([
             "node.kubernetes.io/instance-type": type, "topology.kubernetes.io/region": "eu-west-1",
         ]) {
@@ -173,7 +174,7 @@ struct PodWorld {
 
     mutating func settle() {
         let context = context
-        list.settle(in: nil, context)
+        list.settle(in: nil, Snapshot(context))
     }
 
     /// Updates the ledger after some time.

@@ -1,9 +1,10 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import Seeds
 import Testing
+
+@testable import Gate
 
 /// Runs random workloads, and keeps its own sum over their pods, which shares no code with the product's.
 private struct Simulation {
@@ -214,6 +215,48 @@ struct UsagePropertyTests {
         let (measured, all) = (simulation.world.spent { $0.isAssumed == nil }, simulation.world.spent())
         // Without assumed spend, these are the same, and the ledger is exact.
         #expect(measured <= truth && truth <= all, "seed \(seed): \(measured.money), \(truth.money), \(all.money)")
+    }
+
+    @Test("the running totals are what a full count gives, also while nodes come and go", arguments: seeds.prefix(6))
+    func runningTotals(seed: UInt64) throws {
+        var simulation = Simulation(seed: seed)
+        // Sums are remembered only for the same prices and pools, and `PodWorld.context` makes new ones each time.
+        let lasting = simulation.world.context
+        for step in 0..<200 {
+            simulation.step(withPeople: true)
+            let node = ["big", "small", "spare"][simulation.pick(0...2)]
+            switch simulation.pick(0...9) {
+            case 0: simulation.world.workloads.set(nil, named: node, at: simulation.world.now)
+            case 1: simulation.world.addNode(node, "big", gpus: 4)
+            case 2: simulation.world.addNode(node, "small", gpus: 1)
+            default: break
+            }
+            simulation.world.workloads.podsWatchedSince = simulation.world.watchedSince
+            let (fresh, world) = (simulation.world.context, simulation.world)
+            let start = try #require(world.ledger.through ?? world.period.start)
+            var commitments = lasting.commitments
+            (commitments.existing, commitments.machines) = (fresh.commitments.existing, fresh.commitments.machines)
+            commitments.workloads = world.list.entries
+            let running = Snapshot(lasting.with(commitments)).at(world.now)
+            let old = commitments.existing
+            commitments.existing = WorkloadInventory(
+                sections: Dictionary(
+                    uniqueKeysWithValues: old.sections.map { ($0.namespace, .init($0.namespace, $0.workloads)) }),
+                nodes: old.nodes, machines: old.machines, queues: old.queues, unread: [],
+                podsWatchedSince: old.podsWatchedSince)
+            let recount = Snapshot(lasting.with(commitments)).at(world.now)
+            func byTask(_ usage: [PoolUsage]) -> [String?: ExactAmount] {
+                usage.flatMap(\.nodes).reduce(into: [:]) {
+                    $0[$1.task, default: .zero] += $1.amount(from: start, until: world.now)
+                }
+                .filter { $0.value > .zero }
+            }
+            let place: Comment = "seed \(seed), step \(step)"
+            try #require(try world.policy.totals(in: running) == world.policy.totals(in: recount), place)
+            let rates = try running.podRates(for: world.ledger, of: world.policy, since: start)
+            let usage = try recount.podUsage(for: world.ledger, of: world.policy, since: start).usage
+            try #require(byTask(rates) == byTask(usage), place)
+        }
     }
 
     @Test("what agents change without approval stays within the limit", arguments: seeds)

@@ -48,7 +48,11 @@ struct RequesterSumTests {
         #expect(world.assess(job).ruleNames == ["guard/people"])
 
         world.existing = ClusterWorkloads()
-        world.existing.set([UnreadWorkloads(kind, in: "", because: "they have not been read yet")])
+        world.existing.set([
+            UnreadWorkloads(
+                kind, as: kind == .horizontalPodAutoscaler ? .autoscalers : .workloads,
+                because: "they have not been read yet")
+        ])
         let afterRestart = world.assess(job)
         #expect(afterRestart.ruleNames == ["guard/people"])
         #expect(afterRestart.plan.changes.first?.sum?.hasPrefix("+72.00 USD per hour") == true)

@@ -149,7 +149,10 @@ struct WorkloadTotalTests {
     @Test("objects that cannot be listed are not taken for none", arguments: [World.deployment, World.autoscaler])
     func unread(kind: TargetKind) {
         var world = World(maxGPUs: 100)
-        world.existing.set([UnreadWorkloads(kind, in: "", because: "forbidden")])
+        world.existing.set([
+            UnreadWorkloads(
+                kind, as: kind == .horizontalPodAutoscaler ? .autoscalers : .workloads, because: "forbidden")
+        ])
         #expect(world.assess(World.scale(from: 1, to: 2)).verdict.rules.map(\.kind) == [.unknownWorkload])
     }
 

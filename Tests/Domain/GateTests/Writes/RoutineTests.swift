@@ -1,8 +1,9 @@
-import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import Testing
+
+@testable import Gate
 
 @Suite("Routine operations")
 struct RoutineTests {
@@ -183,7 +184,7 @@ struct RoutineTests {
         #expect(world.assess(World.scale(from: 3, to: 11, gpus: 1)).verdict.decision == .deny)
         #expect(world.assess(write).verdict.decision == .requireApproval)
         let (allowed, approvable) = Gate.largestScale(
-            of: world.request(World.scale(from: 3, to: 40, gpus: 1)), in: world.context)
+            of: GateInput(world.request(World.scale(from: 3, to: 40, gpus: 1)), in: world.context), isDenied: true)
         #expect(allowed == 5 && approvable == 10)
     }
 }

@@ -64,6 +64,10 @@ final class LateWatch: InformerFactory {
         return Informer(name: kind.plural, source: Source(watch: self), indexes: indexes, decode: decode)
     }
 
+    func source(of kind: ResourceKind, in namespace: String) throws -> any ObjectSource {
+        try base.sources.source(of: kind, in: namespace)
+    }
+
     private func forward(_ change: KubeRuntime.Change<JSONValue>) {
         let event: ObjectEvent =
             switch change {

@@ -38,7 +38,7 @@ extension ControllerServices {
     static func fixture(on cluster: ClusterCache, _ access: any ClusterClient, at now: Timestamp) -> ControllerServices
     {
         // Nothing watches pods here, and the cluster has none.
-        for kind in cluster.workloads.wanted { cluster.workloads.report([:], of: kind, at: now) }
+        for kind in cluster.workloads.wanted { cluster.workloads.report(.current, of: kind, at: now) }
         let context = ControllerContext(
             client: access, cluster: cluster, now: { now },
             events: EventRecorder(sink: NoEvents(), controller: "test", instance: "test"),

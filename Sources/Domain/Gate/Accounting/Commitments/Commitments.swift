@@ -10,6 +10,8 @@ public struct Commitments: Sendable {
     // A persistent tree shares unchanged entries, which matters because every decision copies the commitments to change
     // one pool.
     private var entries: TreeDictionary<ObjectKey, Entry> = [:]
+    /// Changes with every change of a pool.
+    private var revision: Revision = Revision()
     /// Pools with a missing price.
     private var unpriced: SortedKeys = SortedKeys()
     /// For each later date, the pools that have no price from then on.
@@ -53,6 +55,24 @@ public struct Commitments: Sendable {
         for pool in pools { self[pool.key] = pool }
     }
 
+    /// Whether both certainly have the same content. An admission skips its second verdict on this, so it must compare
+    /// every property that is not derived from the pools.
+    func isSame(as other: Commitments) -> Bool {
+        revision === other.revision && existing === other.existing && machines === other.machines
+            && gpusHeld == other.gpusHeld && gpusHeldByWorkload == other.gpusHeldByWorkload
+            && workloads == other.workloads && leases == other.leases && grants == other.grants
+            && increases == other.increases && operations == other.operations
+            && namespaceLabels == other.namespaceLabels
+    }
+
+    /// The same with its pods and nodes marked as unread.
+    package var withoutWorkloads: Commitments {
+        var rest: Commitments = self
+        rest.existing = .unlisted
+        rest.machines = .unknown
+        return rest
+    }
+
     public var count: Int { entries.count }
 
     /// A pool by its name. Setting it costs time in proportion to the policies, not to the pools.
@@ -63,6 +83,7 @@ public struct Commitments: Sendable {
             if old?.pool == newValue { return }
             let new = newValue.map { appraise($0) }
             entries[key] = new
+            revision = Revision()
             if newValue?.specs.contains(where: \.isReference) == true {
                 references.insert(key)
             } else {

@@ -1,5 +1,6 @@
 import InterlockAPI
 import KubeCore
+import Synchronization
 
 /// The surroundings of a request: policies, prices, committed pools, spending, and the time.
 public final class GateContext: Sendable {
@@ -11,6 +12,8 @@ public final class GateContext: Sendable {
     /// The files that policies name as `allowedSigners`.
     public let signers: SignerFiles
     public let now: Timestamp
+    /// The pods and workloads of all namespaces. A verdict and its alternatives share them.
+    let knownTrees: Mutex<[OwnerTree]?> = Mutex(nil)
 
     /// Takes time in proportion to the committed pools, unless they are prepared for these policies and prices.
     public init(
@@ -28,6 +31,18 @@ public final class GateContext: Sendable {
 }
 
 extension GateContext {
+    /// Whether every request certainly has the same verdict in both.
+    func isSame(as other: GateContext) -> Bool {
+        now == other.now && policies.policies.elementsEqual(other.policies.policies, by: ===)
+            && prices.isSame(as: other.prices) && signers.revision === other.signers.revision
+            && commitments.isSame(as: other.commitments) && spend.isSame(as: other.spend)
+    }
+
+    func with(_ commitments: Commitments) -> GateContext {
+        GateContext(
+            policies: policies, prices: prices, commitments: commitments, spend: spend, signers: signers, now: now)
+    }
+
     /// The same surroundings under other policies.
     package func with(_ policies: PolicySet) -> GateContext {
         GateContext(

@@ -10,7 +10,11 @@ package struct ClusterWorkloads: Sendable {
     private var nodes: [String: KnownNode] = [:]
     private var nodePools: [String: ClusterNodePool] = [:]
     package private(set) var queues: Queues = Queues()
-    private var unread: [UnreadWorkloads] = []
+    package private(set) var unread: [UnreadWorkloads] = []
+    /// The time from which every readable pod was seen; nil before their first list.
+    package var podsWatchedSince: Timestamp? {
+        didSet { current = nil }
+    }
     /// The kinds of objects that own something which may cost.
     package private(set) var ownerKinds: Set<TargetKind> = []
     /// Whether something that may cost is in a queue of Kueue.
@@ -35,7 +39,8 @@ package struct ClusterWorkloads: Sendable {
             machines
             ?? ClusterMachines(nodes.values.filter { $0.deletedAt == nil }.map(\.node), Array(nodePools.values))
         let inventory = WorkloadInventory(
-            sections: sections, nodes: nodes, machines: machines, queues: queues, unread: unread)
+            sections: sections, nodes: nodes, machines: machines, queues: queues, unread: unread,
+            podsWatchedSince: podsWatchedSince)
         self.machines = machines
         current = inventory
         return inventory
@@ -102,6 +107,7 @@ package struct ClusterWorkloads: Sendable {
         let new = node.map { KnownNode(node: $0) } ?? nodes[name].map { $0.deleted(at: now) }
         guard new != nodes[name] else { return false }
         nodes[name] = new
+        outdateNamespaces(on: name)
         forgetMachines()
         return true
     }
@@ -148,17 +154,29 @@ package struct ClusterWorkloads: Sendable {
         }
         // Kubernetes deletes the pods of a deleted node with a delay, and until then they need its time of deletion.
         let grace: Duration = .seconds(600)
-        nodes = nodes.filter { _, known in known.deletedAt.map { $0 + grace > time } ?? true }
+        for (name, known) in nodes where known.deletedAt.map({ $0 + grace <= time }) == true {
+            nodes[name] = nil
+            outdateNamespaces(on: name)
+            current = nil
+        }
+    }
+
+    /// A node prices the pods on it. `MachineReads` notices what it changes for all other pods.
+    private mutating func outdateNamespaces(on node: String) {
+        for (name, workloads) in namespaces where workloads.nodes.contains(node) { outdate(name) }
+    }
+
+    private mutating func outdate(_ namespace: String) {
+        outdated.insert(namespace)
+        sections[namespace] = nil
+        current = nil
     }
 
     private mutating func update(_ namespace: String, _ change: (inout NamespaceWorkloads) -> Bool) -> Bool {
         let hasChanged = change(&namespaces[namespace, default: NamespaceWorkloads()])
         if namespaces[namespace]?.isEmpty == true { namespaces[namespace] = nil }
-        guard hasChanged else { return false }
-        outdated.insert(namespace)
-        sections[namespace] = nil
-        current = nil
-        return true
+        if hasChanged { outdate(namespace) }
+        return hasChanged
     }
 
     private mutating func noteKinds(from owner: WorkloadID?, in namespace: String) {
@@ -176,31 +194,4 @@ struct KnownNode: Sendable, Hashable {
     var deletedAt: Timestamp?
 
     func deleted(at now: Timestamp) -> KnownNode { KnownNode(node: node, deletedAt: deletedAt ?? now) }
-}
-
-/// Stands for the objects of a kind that cannot be read.
-package struct UnreadWorkloads: Sendable, Hashable {
-    let kind: TargetKind
-    /// Empty for all namespaces.
-    let namespace: String
-    let reason: String
-    /// Whether every total depends on these objects, whichever kinds its policy names.
-    let isNeededByAll: Bool
-    /// Whether their first list has neither finished nor failed.
-    let isBeingListed: Bool
-
-    package init(
-        _ kind: TargetKind, in namespace: String, because reason: String, isNeededByAll: Bool = false,
-        isBeingListed: Bool = false
-    ) {
-        self.kind = kind
-        self.namespace = namespace
-        self.reason = reason
-        self.isNeededByAll = isNeededByAll
-        self.isBeingListed = isBeingListed
-    }
-
-    var message: String {
-        "objects of kind \(kind.rawValue)\(namespace.isEmpty ? "" : " in namespace \(namespace)"): \(reason)"
-    }
 }

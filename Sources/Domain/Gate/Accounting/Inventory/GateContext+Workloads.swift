@@ -1,20 +1,33 @@
 import InterlockAPI
 import KubeCore
+import Synchronization
 
 extension GateContext {
+    /// Some namespaces, each with the payers of its workloads.
+    func sections(where isNeeded: (String) -> Bool) -> [(WorkloadInventory.Section, [RaisedWorkload])] {
+        let sections = commitments.existing.currentSections.filter { isNeeded($0.namespace) }
+        let raised = sections.isEmpty ? [:] : commitments.raised(in: Set(sections.map(\.namespace)))
+        return sections.map { ($0, raised[$0.namespace] ?? []) }
+    }
+
     /// The pods and workloads of some namespaces.
     func ownerTrees(where isNeeded: (String) -> Bool) -> [OwnerTree] {
-        let sections = commitments.existing.sections.filter { isNeeded($0.namespace) }
-        let raised = sections.isEmpty ? [:] : commitments.raised
-        return sections.map { section in
-            let basis = WorkloadInventory.Basis(
-                prices: prices, pools: PoolRoom(commitments).basis, raised: raised[section.namespace] ?? [])
-            return section.tree(basis, pricing: PodPricing(section.workloads, commitments, prices: prices))
-        }
+        if let all = knownTrees.withLock({ $0 }) { return all.filter { isNeeded($0.namespace) } }
+        return sections(where: isNeeded).map { section, raised in section.tree(raised: raised, in: self) }
+    }
+
+    var allOwnerTrees: [OwnerTree] {
+        let all: [OwnerTree] = ownerTrees { _ in true }
+        knownTrees.withLock { $0 = all }
+        return all
     }
 
     /// The workloads of one namespace, as if no other took room in a pool.
-    func workloads(in namespace: String) -> [WorkloadID: NamespaceSums.Workload] {
+    ///
+    /// - Parameter kind: of those that the caller looks up.
+    /// - Returns: nil if they depend on something unread, so that a missing one may still exist.
+    func workloads(of kind: TargetKind, in namespace: String) -> [WorkloadID: NamespaceSums.Workload]? {
+        guard unread(forWorkloadOf: kind, in: namespace).isEmpty else { return nil }
         var pools = PoolRoom(commitments)
         return ownerTrees { $0 == namespace }.first?.sums(&pools, prices: prices).workloads ?? [:]
     }
@@ -33,7 +46,6 @@ extension GateContext {
         var commitments = commitments
         commitments.gpusHeld = held.mapValues(Accelerators.gpus(inUnits:))
         commitments.gpusHeldByWorkload = tenants
-        return GateContext(
-            policies: policies, prices: prices, commitments: commitments, spend: spend, signers: signers, now: now)
+        return with(commitments)
     }
 }

@@ -14,6 +14,8 @@ struct NamespaceWorkloads: Sendable {
     private(set) var scalers: [WorkloadID: Scaling] = [:]
     /// The direct and indirect owners of everything that may cost.
     private(set) var owners: Set<WorkloadID> = []
+    /// The nodes on which its pods run or ran.
+    private(set) var nodes: Set<String> = []
     /// Deleted objects that are kept only because they are among the `owners`.
     private var deletedOwners: Set<WorkloadID> = []
 
@@ -25,6 +27,10 @@ struct NamespaceWorkloads: Sendable {
     var isEmpty: Bool { objects.isEmpty && pods.isEmpty && deletedPods.isEmpty && scalers.isEmpty }
 
     var mayCost: Bool { !pods.isEmpty || !deletedPods.isEmpty || objects.values.contains { $0.shape != nil } }
+
+    var hasQueuedWork: Bool {
+        pods.values.contains { $0.queue != nil } || objects.values.contains { $0.shape?.queue != nil }
+    }
 
     func owner(of id: WorkloadID) -> WorkloadID? {
         id.kind == .pod ? pods[id.name]?.owner ?? objects[id]?.owner : objects[id]?.owner
@@ -96,6 +102,7 @@ struct NamespaceWorkloads: Sendable {
             _ = delete(pod: name, at: now, lastSeen: nil)
         }
         pods[name] = pod
+        if let node = pod.node { nodes.insert(node) }
         noteOwners(from: pod.owner)
         return true
     }
@@ -131,6 +138,7 @@ struct NamespaceWorkloads: Sendable {
     /// Drops the deleted pods that ended before a time, and the deleted objects that only they referred to.
     mutating func forget(endedBefore time: Timestamp) {
         deletedPods.removeAll { ($0.pod.until ?? time) <= time }
+        nodes = Set(pods.values.lazy.compactMap(\.node)).union(deletedPods.lazy.compactMap(\.pod.node))
         owners = []
         for pod in pods.values { noteOwners(from: pod.owner) }
         for (_, pod) in deletedPods { noteOwners(from: pod.owner) }

@@ -1,9 +1,8 @@
 import InterlockAPI
 import KubeCore
-import Synchronization
 
 /// The unfinished pods of one namespace under their owners, each priced by its node.
-final class OwnerTree: Sendable {
+struct OwnerTree: Sendable {
     /// Pods with one template.
     struct Pods: Sendable {
         let template: PodTemplate
@@ -35,15 +34,15 @@ final class OwnerTree: Sendable {
     let raised: [WorkloadID: RaisedWorkload]
     /// What its pods hold on the nodes of each pool.
     let gpuUnitsOnPools: [ObjectKey: Int]
-    private let dependsOnRoom: Bool
-    private let remembered: Mutex<NamespaceSums?> = Mutex(nil)
+    /// Nil if they depend on the room that other namespaces leave in pools.
+    private var fixedSums: NamespaceSums?
 
     init(_ workloads: NamespaceWorkloads, in namespace: String, raised all: [RaisedWorkload], pricing: PodPricing) {
         let raised = Dictionary(all.filter { $0.endedAt == nil }.map { ($0.id, $0) }) { _, last in last }
         var builder = Builder(workloads: workloads, namespace: namespace, raised: raised, pricing: pricing)
         builder.addPods()
         builder.addShapes()
-        let pools = PoolRoom(pricing.commitments)
+        var pools: PoolRoom = pricing.pools
         self.namespace = namespace
         self.raised = raised
         branches = builder.branches
@@ -51,21 +50,17 @@ final class OwnerTree: Sendable {
         gpuUnitsOnPools = builder.branches.values.reduce(into: [:]) {
             $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +)
         }
-        dependsOnRoom =
+        let dependsOnRoom: Bool =
             raised.values.contains { $0.pool != nil }
             || builder.branches.values.contains { branch in
                 branch.shape?.podSets.contains { pools.dependsOnRoom($0.placement, in: namespace) } == true
             }
+        if !dependsOnRoom { fixedSums = NamespaceSums(self, &pools, prices: pricing.prices) }
     }
 
     /// - Parameter pools: loses the room that these workloads take.
     func sums(_ pools: inout PoolRoom, prices: PriceTable) -> NamespaceSums {
-        if dependsOnRoom { return NamespaceSums(self, &pools, prices: prices) }
-        if let known = remembered.withLock({ $0 }) { return known }
-        var unshared = pools
-        let sums = NamespaceSums(self, &unshared, prices: prices)
-        remembered.withLock { $0 = sums }
-        return sums
+        fixedSums ?? NamespaceSums(self, &pools, prices: prices)
     }
 
     /// What the pods of a workload hold on the nodes of each pool.
@@ -110,10 +105,9 @@ private struct Builder {
             let first = Sum(pods: OwnerTree.Pods(template: pod.template), queue: pod.queue, labels: pod.labels)
             add(pod, to: &sums[group, default: first])
         }
-        let pools = PoolRoom(pricing.commitments)
         for (group, var sum) in sums {
             if sum.unplaced > 0 {
-                let size = sum.pods.template.estimate(of: sum.unplaced, in: namespace, pools, prices: pricing.prices)
+                let size = pricing.estimate(of: sum.unplaced, like: sum.pods.template, in: namespace)
                 sum.pods.amount += WorkloadAmount(size)
                 sum.unknown.add(UnknownAmount(gpus: size.unknownOutside, price: size.unknownPrice))
             }

@@ -19,21 +19,30 @@ struct PodCosts: Sendable {
         var missingPrice: String?
     }
 
-    private let start: Timestamp
+    /// Pods that began before it are merged.
+    let start: Timestamp
     private(set) var runs: [Run: WorkloadAmount] = [:]
-
-    /// Pods that began before `start` are merged. Runs from a much earlier start are still right, but they are many.
-    func serves(_ other: Timestamp) -> Bool { start <= other && other - start <= .seconds(600) }
+    /// The same without the owners, by the labels that policies select by.
+    private(set) var rates: [[String: String]: SpendRates] = [:]
+    /// Whether not even an upper bound is known for some pod.
+    private(set) var hasUnpriced: Bool = false
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
-        _ commitments: Commitments, prices: PriceTable, includesPools: Bool = false
+        _ pools: PoolRoom, prices: PriceTable, includesPools: Bool = false
     ) {
         self.start = start
-        var meter = Meter(section, since: start, raised: raised, commitments, prices: prices)
+        var meter = Meter(section, since: start, raised: raised, pools, prices: prices)
         meter.includesPools = includesPools
         for (name, pod) in section.workloads.pods { meter.add(pod, named: name, to: &runs) }
         for (name, pod) in section.workloads.deletedPods { meter.add(pod, named: name, to: &runs) }
+        for (run, amount) in runs {
+            let interval = NodeCostInterval(
+                name: "", hourly: amount.hourly, from: run.from, until: run.until, agent: run.agent, task: run.task,
+                isAssumed: run.isAssumed)
+            rates[run.labels, default: SpendRates()].add(interval, in: section.namespace)
+            if run.missingPrice != nil, amount.hourly == .zero { hasUnpriced = true }
+        }
     }
 }
 
@@ -58,7 +67,7 @@ private struct Meter {
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
-        _ commitments: Commitments, prices: PriceTable
+        _ pools: PoolRoom, prices: PriceTable
     ) {
         self.section = section
         self.start = start
@@ -67,8 +76,8 @@ private struct Meter {
         // Forecasts need the prices that are announced for later dates, too.
         let later = prices.timeline.dropFirst().filter { $0.instant > start }
         periods =
-            past.map { ($0, PodPricing(section.workloads, commitments, prices: prices.moved(to: $0))) }
-            + later.map { ($0.instant, PodPricing(section.workloads, commitments, prices: $0)) }
+            past.map { ($0, PodPricing(section.workloads, pools, prices: prices.moved(to: $0))) }
+            + later.map { ($0.instant, PodPricing(section.workloads, pools, prices: $0)) }
     }
 
     mutating func add(_ pod: PodRecord, named name: String, to runs: inout [PodCosts.Run: WorkloadAmount]) {
@@ -106,9 +115,7 @@ private struct Meter {
         guard periods[period].pricing.knows(node: node) else {
             // A pod that has finished on a node which is gone ran while nothing was watched. The ledger assumes that cost.
             guard pod.until == nil else { return nil }
-            let pricing = periods[period].pricing
-            let size = pod.template.estimate(
-                of: 1, in: section.namespace, PoolRoom(pricing.commitments), prices: pricing.prices)
+            let size = periods[period].pricing.estimate(of: 1, like: pod.template, in: section.namespace)
             run.isAssumed = true
             run.missingPrice = size.unknownPrice
             return size.gpusOutside > 0 ? (run, WorkloadAmount(size)) : nil

@@ -15,27 +15,15 @@ package struct PodUsage: Sendable {
     /// - Parameters:
     ///   - policy: nil for the ledger of the whole cluster.
     ///   - watchedSince: the time from which every pod was seen; nil while pods cannot be read.
-    package init(
+    init(
         for ledger: SpendLedgerStatus, of policy: CompiledPolicy?, since start: Timestamp, watchedSince: Timestamp?,
         in context: GateContext
     ) {
-        let commitments = context.commitments
-        let raised = commitments.raised
         var runs: [(namespace: String, run: PodCosts.Run, amount: WorkloadAmount)] = []
-        for section in commitments.existing.sections {
-            let labels = commitments.namespaceLabels[section.namespace]
-            guard policy?.countsPods(in: section.namespace, labels: labels, context.policies.workloadKinds) ?? true
-            else { continue }
-            let basis = WorkloadInventory.Basis(
-                prices: context.prices, pools: PoolRoom(commitments).basis, raised: raised[section.namespace] ?? [])
-            // Ledgers are counted at different seconds, and share the result from a common earlier start.
-            let common = Timestamp(seconds: (start.second / 300 - 1) * 300)
-            let costs = section.costs(basis, since: start) {
-                PodCosts(section, since: common, raised: basis.raised, commitments, prices: context.prices)
-            }
+        for (namespace, costs) in context.podCosts(of: policy, since: start, slack: .seconds(600)) {
             for (run, amount) in costs.runs
             where run.until.map({ $0 > start }) ?? true && policy?.selects(run.labels) ?? true {
-                runs.append((section.namespace, run, amount))
+                runs.append((namespace, run, amount))
             }
         }
         var accounts = AccountNames(ledger, kinds: context.policies.workloadKinds)

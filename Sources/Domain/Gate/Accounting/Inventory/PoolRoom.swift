@@ -3,30 +3,25 @@ import KubeCore
 
 /// The machines and pools on which workloads may run, and how many GPUs of the pools no workload has taken yet.
 struct PoolRoom: Sendable {
-    /// What sizes depend on besides prices and room. A cache can keep it, because it does not hold the commitments.
-    struct Basis: Sendable {
-        fileprivate let machines: Revision
-        fileprivate let pools: Revision
-
-        func isSame(as other: Basis) -> Bool { machines === other.machines && pools === other.pools }
-    }
-
-    private let commitments: Commitments
+    let commitments: Commitments
     /// The pools that a request changes; nil for one that it deletes.
     private var changed: [ObjectKey: GPUNodePoolSpec?] = [:]
     private var taken: [String: Int] = [:]
-    private(set) var basis: Basis
+    /// Of the pools, including the changed ones.
+    private var revision: Revision
+    private let reads: MachineReads?
     /// Whether every pool has room for everything.
     var isEndless = false
 
-    init(_ commitments: Commitments) {
+    init(_ commitments: Commitments, notingIn reads: MachineReads? = nil) {
         self.commitments = commitments
-        basis = Basis(machines: commitments.machines.revision, pools: commitments.index.revision)
+        self.reads = reads
+        revision = commitments.index.revision
     }
 
     mutating func assume(_ spec: GPUNodePoolSpec?, for key: ObjectKey) {
         changed[key] = .some(spec)
-        basis = Basis(machines: commitments.machines.revision, pools: Revision())
+        revision = Revision()
     }
 
     /// - Parameter pool: as `namespace/name`.
@@ -83,13 +78,19 @@ struct PoolRoom: Sendable {
         let requested: Set<String> = Set(set.devices.resources.keys).union([resource].compactMap(\.self))
         let demand = ClusterChoices.Demand(
             placement: set.placement, resource: resource, gpuUnits: units, requested: requested)
-        return commitments.machines.choices(beside: commitments.index.groups, at: prices)?.reach(of: demand)
+        let reach: PodReach? = reach(of: demand, prices: prices)
+        reads?.note(reach, of: demand, in: self)
+        return reach
+    }
+
+    func reach(of demand: ClusterChoices.Demand, prices: PriceTable) -> PodReach? {
+        commitments.machines.choices(beside: commitments.index.groups, at: prices)?.reach(of: demand)
     }
 
     /// The pools that govern every machine on which the pods can run, in order; empty if some machine has none.
     func pools(confining reach: PodReach) -> [ObjectKey] {
         guard reach.isComplete else { return [] }
-        return reach.confinement.pools(at: basis.pools) { pools(governingAll: reach.origins) }
+        return reach.confinement.pools(at: revision) { pools(governingAll: reach.origins) }
     }
 
     private func pools(governingAll origins: Set<NodeOrigin>) -> [ObjectKey] {
@@ -110,9 +111,15 @@ struct PoolRoom: Sendable {
         guard let spec = spec(key) else { return false }
         if spec.provider.karpenter != nil { return true }
         guard let source = source(of: key),
-            spec.provider.nodePool != nil || commitments.machines.sources.contains(source)
+            spec.provider.nodePool != nil || hasNodes(source)
         else { return false }
         return commitments[key]?.hasMoreNodes(than: spec) != true
+    }
+
+    private func hasNodes(_ source: NodeSource) -> Bool {
+        let answer: Bool = commitments.machines.sources.contains(source)
+        reads?.note(source, hasNodes: answer)
+        return answer
     }
 
     // MARK: Room

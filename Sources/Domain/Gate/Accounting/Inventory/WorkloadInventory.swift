@@ -10,42 +10,42 @@ package final class WorkloadInventory: Sendable {
         let namespace: String
         let workloads: NamespaceWorkloads
         // Mutexes: verdicts and ledgers read at the same time.
-        private let trees: Mutex<(basis: Basis, value: OwnerTree)?> = Mutex(nil)
-        private let costs: Mutex<(basis: Basis, value: PodCosts)?> = Mutex(nil)
+        private let trees: Mutex<Remembered<OwnerTree>?> = Mutex(nil)
+        private let costs: Mutex<Remembered<PodCosts>?> = Mutex(nil)
 
         init(_ namespace: String, _ workloads: NamespaceWorkloads) {
             self.namespace = namespace
             self.workloads = workloads
         }
 
-        func tree(_ basis: Basis, pricing: @autoclosure () -> PodPricing) -> OwnerTree {
+        func tree(raised: [RaisedWorkload], in context: GateContext) -> OwnerTree {
             // Under the lock, so that reconciles which run at the same time do not all compute it.
             trees.withLock { known in
-                if let known, known.basis.isSame(as: basis) { return known.value }
-                let tree = OwnerTree(workloads, in: namespace, raised: basis.raised, pricing: pricing())
-                known = (basis, tree)
-                return tree
+                if let tree = known?.value(raised: raised, in: context) { return tree }
+                return Remembered.compute(into: &known, raised: raised, in: context) { pools in
+                    let pricing = PodPricing(workloads, pools, prices: context.prices)
+                    return OwnerTree(workloads, in: namespace, raised: raised, pricing: pricing)
+                }
             }
         }
 
-        func costs(_ basis: Basis, since start: Timestamp, compute: () -> PodCosts) -> PodCosts {
-            if let known = costs.withLock({ $0 }), known.basis.isSame(as: basis), known.value.serves(start) {
-                return known.value
+        /// - Parameter slack: how much earlier than `start` remembered costs may begin. They are right in any case, but
+        ///   have a run for each pod that has started or ended since.
+        func costs(since start: Timestamp, slack: Duration, raised: [RaisedWorkload], in context: GateContext)
+            -> PodCosts
+        {
+            costs.withLock { known in
+                if let costs = known?.value(raised: raised, in: context), costs.start <= start,
+                    start - costs.start <= slack
+                {
+                    return costs
+                }
+                // Ledgers are counted at different seconds, and share the result from a common earlier start.
+                let common = Timestamp(seconds: (start.second / 300 - 1) * 300)
+                return Remembered.compute(into: &known, raised: raised, in: context) { pools in
+                    PodCosts(self, since: common, raised: raised, pools, prices: context.prices)
+                }
             }
-            let value = compute()
-            costs.withLock { $0 = (basis, value) }
-            return value
-        }
-    }
-
-    /// What the sums of a section depend on, besides its objects.
-    struct Basis: Sendable {
-        let prices: PriceTable
-        let pools: PoolRoom.Basis
-        let raised: [RaisedWorkload]
-
-        func isSame(as other: Basis) -> Bool {
-            pools.isSame(as: other.pools) && prices.isSame(as: other.prices) && raised == other.raised
         }
     }
 
@@ -56,13 +56,19 @@ package final class WorkloadInventory: Sendable {
     package let machines: ClusterMachines
     let queues: Queues
     let unread: [UnreadWorkloads]
+    /// The time from which every readable pod was seen; nil before their first list.
+    let podsWatchedSince: Timestamp?
 
     package static let empty: WorkloadInventory = WorkloadInventory(
         sections: [:], nodes: [:], machines: .unknown, queues: Queues(), unread: [])
 
+    static let unlisted: WorkloadInventory = WorkloadInventory(
+        sections: [:], nodes: [:], machines: .unknown, queues: Queues(),
+        unread: [UnreadWorkloads(.pod, as: .pods, because: "this decision does not read them")])
+
     init(
         sections: [String: Section], nodes: [String: KnownNode], machines: ClusterMachines, queues: Queues,
-        unread: [UnreadWorkloads]
+        unread: [UnreadWorkloads], podsWatchedSince: Timestamp? = nil
     ) {
         self.sections = sections.values.sorted { $0.namespace < $1.namespace }
         byNamespace = sections
@@ -70,19 +76,17 @@ package final class WorkloadInventory: Sendable {
         self.machines = machines
         self.queues = queues
         self.unread = unread
+        self.podsWatchedSince = podsWatchedSince
     }
 
     subscript(namespace: String) -> Section? { byNamespace[namespace] }
 
     package var namespaces: [String] { sections.map(\.namespace) + unread.map(\.namespace) }
 
-    /// A kind whose first list had neither finished nor failed when this snapshot was taken. The cache cannot answer
-    /// that, because the list may have finished since.
-    package var kindBeingListed: TargetKind? { unread.first(where: \.isBeingListed)?.kind }
-
-    /// Whether objects of a kind may exist that the snapshot lacks.
-    func hides(_ kind: TargetKind, in namespace: String) -> Bool {
-        unread.contains { ($0.kind == kind || $0.isNeededByAll) && ["", namespace].contains($0.namespace) }
+    /// Without the namespaces whose pods are unread. Their records are incomplete, or of pods that may be gone.
+    var currentSections: [Section] {
+        let gaps: [UnreadWorkloads] = unread.filter { $0.role == .pods }
+        return gaps.isEmpty ? sections : sections.filter { section in !gaps.contains { $0.covers(section.namespace) } }
     }
 
     /// The labels by which policies select a workload; nil if it is not known.
@@ -127,15 +131,21 @@ struct RaisedWorkload: Sendable, Hashable {
 
 extension Commitments {
     /// By namespace.
-    var raised: [String: [RaisedWorkload]] {
-        let running = Dictionary(grouping: leases.filter { $0.endedAt == nil && $0.policy == nil }, by: \.name)
-        return Dictionary(grouping: workloads, by: \.namespace).mapValues { entries in
-            entries.map { entry in
-                RaisedWorkload(
-                    entry,
-                    lease: running[entry.name]?.first { $0.namespace == entry.namespace && $0.kind == entry.kind })
-            }
+    func raised(in namespaces: Set<String>) -> [String: [RaisedWorkload]] {
+        var running: [ObjectKey: [Int]] = [:]
+        for index in leases.indices
+        where namespaces.contains(leases[index].namespace) && leases[index].endedAt == nil
+            && leases[index].policy == nil
+        {
+            running[ObjectKey(namespace: leases[index].namespace, name: leases[index].name), default: []].append(index)
         }
+        var raised: [String: [RaisedWorkload]] = [:]
+        for entry in workloads where namespaces.contains(entry.namespace) {
+            let key = ObjectKey(namespace: entry.namespace, name: entry.name)
+            let lease: Int? = running[key]?.first { leases[$0].kind == entry.kind }
+            raised[entry.namespace, default: []].append(RaisedWorkload(entry, lease: lease.map { leases[$0] }))
+        }
+        return raised
     }
 
     /// For checks of files: makes a workload exist as the record describes it.

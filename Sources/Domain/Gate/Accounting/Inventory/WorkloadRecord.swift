@@ -48,13 +48,6 @@ package final class PodTemplate: Sendable {
 
     /// Whether a claim of the pod could not be read.
     package var lacksClaims: Bool { self.set.devices.claims.contains { self.set.claims[$0.title] == nil } }
-
-    /// The size of pods whose node is not known.
-    func estimate(of count: Int, in namespace: String, _ pools: PoolRoom, prices: PriceTable) -> WorkloadSize {
-        var shape = WorkloadShape()
-        shape.podSets = [set]
-        return WorkloadSize(of: shape, copies: count, in: namespace, pools, prices: prices)
-    }
 }
 
 /// What is kept of a pod that requests devices.

@@ -38,6 +38,10 @@ public struct SpendBook: Sendable {
         return book
     }
 
+    func isSame(as other: SpendBook) -> Bool {
+        ledgers == other.ledgers && unknown == other.unknown && assumesNothing == other.assumesNothing
+    }
+
     public static let empty = SpendBook([])
 
     /// For checks without a cluster: nothing was spent.

@@ -41,6 +41,16 @@ public enum SpendMeter {
         return status
     }
 
+    /// The accounts of a ledger with one for each payer. No budget is per pool, so a verdict needs no more.
+    package static func accountsByPayer(of ledger: SpendLedger, zone: any TimeZoneRules, per: BudgetDivision)
+        -> [SpendAccount]
+    {
+        var accounts: [SpendAccount] = ledger.status.accounts
+        guard let through = ledger.status.through else { return accounts }
+        for index in accounts.indices { accounts[index].pool = "" }
+        return LedgerAccounts(accounts, at: through, of: ledger.spec, zone: zone).compacted(keeping: [], per: per)
+    }
+
     /// The status with usage that is known already, although it is dated after `through`. Never store the result.
     package static func anticipating(_ usage: [PoolUsage], in status: SpendLedgerStatus, zone: any TimeZoneRules)
         -> SpendLedgerStatus

@@ -31,7 +31,7 @@ extension PolicySet {
 
     package var limitsPods: Bool { policies.contains(where: limitsPods(by:)) }
 
-    private func limitsPods(by policy: CompiledPolicy) -> Bool {
+    package func limitsPods(by policy: CompiledPolicy) -> Bool {
         !policy.limits.totals.isEmpty && policy.countsPods(workloadKinds)
     }
 }

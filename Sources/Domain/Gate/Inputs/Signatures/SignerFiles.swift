@@ -6,6 +6,7 @@ public struct SignerFiles: Sendable {
     private var files: [AllowedSignersReference: AllowedSigners] = [:]
     /// The namespace of the ConfigMaps, for messages; empty if the files were not read.
     public let namespace: String
+    let revision: Revision = Revision()
 
     /// Every file counts as missing.
     public static let none = SignerFiles([:], namespace: "")

@@ -1,8 +1,12 @@
 import InterlockAPI
 import KubeCore
+import Synchronization
 
-/// A request with the values that several rules need.
-final class GateInput: Sendable {
+/// A request in its context, with the values that several rules need. The verdict, the explanation and the record of an
+/// admission share one. Outside of this module, only `Snapshot.evaluate` creates it.
+package final class GateInput: Sendable {
+    /// The request as it was made, without its planned leases.
+    package let asked: ChangeRequest
     let request: ChangeRequest
     let context: GateContext
     let changes: [DecodedChange]
@@ -19,9 +23,11 @@ final class GateInput: Sendable {
     let workloads: WorkloadSurvey
     /// For expressions; nil if no policy has any.
     let facts: RuleFacts?
+    private let knownEnforced: Mutex<GateInput?> = Mutex(nil)
 
     /// - Parameter hasTotals: false if no total is checked, which saves adding up all workloads.
     init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true) {
+        asked = request
         let request: ChangeRequest = request.withLeases(in: context)
         self.request = request
         self.context = context
@@ -61,6 +67,17 @@ final class GateInput: Sendable {
                 request, changes: changes, impacts: impacts, impact: impact, estimate: estimate,
                 summedEstimate: summedEstimate)
             : nil
+    }
+
+    package var snapshot: Snapshot { Snapshot(context) }
+
+    /// The same as if every policy were enforced, for an audit.
+    var enforcingAll: GateInput {
+        knownEnforced.withLock { known in
+            let input: GateInput = known ?? GateInput(asked, in: context.with(context.policies.enforcingAll))
+            known = input
+            return input
+        }
     }
 
     private static func summed(_ decoded: DecodedChange) -> DecodedChange {

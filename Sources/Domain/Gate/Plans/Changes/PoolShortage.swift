@@ -73,12 +73,6 @@ extension [ObjectKey] {
 }
 
 extension GateInput {
-    var shortages: [String] { changes.compactMap { $0.workload?.shortage?.summary } }
-}
-
-extension Gate {
     /// For each workload that the request makes too large for its pools, how many of its replicas fit.
-    package static func shortages(of request: ChangeRequest, in context: GateContext) -> [String] {
-        GateInput(request, in: context).shortages
-    }
+    package var shortages: [String] { changes.compactMap { $0.workload?.shortage?.summary } }
 }

@@ -25,6 +25,8 @@ final class WorkloadChange: Sendable {
     /// Whether the workload may need more GPUs outside pools, more expensive GPUs, or more time. Only such changes need
     /// a price.
     let raises: Bool
+    /// Whether it can need more on some machines. Unlike `raises`, this does not depend on the nodes of the cluster.
+    let mayGrow: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
     /// Whether it is deleted without its pods.
@@ -72,6 +74,7 @@ final class WorkloadChange: Sendable {
         let changes: [TargetChange] = changes.map { lease?.judged($0) ?? $0 }
         var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
         let mayGrow = Self.mayGrow(from: old, to: new, changes)
+        self.mayGrow = mayGrow
         isRestored = !mayGrow && change.state.owner != nil && old != new
         isOrphaning = change.direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true
         if isRestored || isOrphaning { new = old }

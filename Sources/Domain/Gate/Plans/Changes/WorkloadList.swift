@@ -67,16 +67,24 @@ public struct WorkloadList: Sendable, Hashable {
             }
     }
 
-    /// Counts the workloads of a request that is being admitted, each with the larger of its two sizes, and its increases.
-    ///
-    /// - Parameter jobs: the names of the Jobs, by their changes.
+    /// For checks of files, which have no snapshot of a cluster.
     @discardableResult
     package mutating func admit(
         _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in context: GateContext
     ) -> Hold {
+        guard Self.mayRecord(request, under: context.policies) else { return Hold() }
+        return admit(GateInput(request, in: context), isApproved: isApproved, jobs: jobs)
+    }
+
+    /// Counts the workloads of a request that is being admitted, each with the larger of its two sizes, and its increases.
+    ///
+    /// - Parameter jobs: the names of the Jobs, by their changes.
+    @discardableResult
+    package mutating func admit(_ input: GateInput, isApproved: Bool, jobs: [String: String]) -> Hold {
+        let request: ChangeRequest = input.request
+        let context: GateContext = input.context
         var hold = Hold()
         guard Self.mayRecord(request, under: context.policies) else { return hold }
-        let input = GateInput(request, in: context)
         // The lease of an approved write starts when its requester makes it.
         let startsLeases: Bool = request.isWriteWithoutTask || request.changes.allSatisfy { $0.direct == nil }
         // This changes entries, so it must follow `replace`, which finds them by their content.
@@ -86,7 +94,7 @@ public struct WorkloadList: Sendable, Hashable {
         if request.grant == nil {
             hold.increases = increases.history.recordIncreases(of: input, isApproved: isApproved, jobs: jobs)
             // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
-            let judged = isAudited ? GateInput(request, in: context.with(context.policies.enforcingAll)) : input
+            let judged = isAudited ? input.enforcingAll : input
             hold.operations = judged.changes.flatMap { $0.allowances.records }
             operations.history.record(hold.operations, isApproved: isApproved, keeping: AllowanceReview.window)
             // An agent can also stop what it has started with an approval.
@@ -126,12 +134,8 @@ public struct WorkloadList: Sendable, Hashable {
         return hold
     }
 
-    /// Records the lease of a write that passes as a step of its admitted task.
-    package mutating func admitLeases(of request: ChangeRequest, names: [String: String], in context: GateContext) {
-        admitLeases(GateInput(request, in: context, hasTotals: false), names: names)
-    }
-
-    private mutating func admitLeases(_ input: GateInput, names: [String: String]) {
+    /// Records only the leases, for a write that passes as a step of its admitted task.
+    package mutating func admitLeases(_ input: GateInput, names: [String: String]) {
         leases.admit(input, names: names)
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
@@ -180,16 +184,15 @@ public struct WorkloadList: Sendable, Hashable {
     }
 
     /// Ends the reservations that their workloads show by now, and the entries of workloads that are gone.
-    package mutating func settle(in namespace: String?, _ context: GateContext) {
+    package mutating func settle(in namespace: String?, _ snapshot: Snapshot) {
+        let context: GateContext = snapshot.context
         let open = entries.filter { $0.endedAt == nil && (namespace == nil || $0.namespace == namespace) }
-        for (namespace, entries) in Dictionary(grouping: open, by: \.namespace) {
-            let workloads = context.workloads(in: namespace)
+        for entries in Dictionary(grouping: open, by: { [$0.namespace, $0.kind.rawValue] }).values {
+            guard let workloads = context.workloads(of: entries[0].kind, in: entries[0].namespace) else { continue }
             for entry in entries {
                 let seen = workloads[entry.id]
                 if entry.isObserved == true {
-                    // An object that cannot be read is not gone.
-                    let isGone = seen == nil && !context.commitments.existing.hides(entry.kind, in: namespace)
-                    if isGone { replace(entry, by: nil, at: context.now.withoutFraction) }
+                    if seen == nil { replace(entry, by: nil, at: context.now.withoutFraction) }
                 } else if entry.isShown(by: seen),
                     // An existing workload can have this estimate before the change, and pods that cost less.
                     entry.isCreated == true || entry.amount.beyond(seen?.whole ?? .zero) == .zero,
@@ -202,10 +205,12 @@ public struct WorkloadList: Sendable, Hashable {
     }
 
     /// Updates a reservation that its workload does not show, from a reading of that workload. Does nothing if the entry
-    /// has changed since it was read.
+    /// has changed since it was read, or if its pods or nodes are unread.
     public mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in context: GateContext) {
         let live = reading.live
-        guard entries.contains(entry) else { return }
+        guard entries.contains(entry), let workloads = context.workloads(of: entry.kind, in: entry.namespace) else {
+            return
+        }
         let now = context.now.withoutFraction
         var pools = PoolRoom(context.commitments)
         for other in entries where other.endedAt == nil && other != entry {
@@ -222,7 +227,7 @@ public struct WorkloadList: Sendable, Hashable {
         let isStored = live != nil && most.gpusOutside >= entry.gpus && most.hourly >= entry.hourly
         let isReserved = entry.isReserved(at: now) && !isStored
         let keepsAdmittedSize = reading.mayStillBeWritten || isReserved
-        let seen = context.workloads(in: entry.namespace)[entry.id]
+        let seen = workloads[entry.id]
         guard keepsAdmittedSize || most.isUnbound || seen?.hasPods == true else {
             return replace(entry, by: nil, at: now)
         }
@@ -242,6 +247,10 @@ public struct WorkloadList: Sendable, Hashable {
         if most.problem != nil { next.hourly = entry.hourly }
         let isShown = !keepsAdmittedSize && (next.isShown(by: seen) || !most.isUnbound)
         replace(entry, by: isShown ? next.observed : next, at: now)
+    }
+
+    package mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in snapshot: Snapshot) {
+        follow(entry, reading, in: snapshot.context)
     }
 
     /// Removes the ended entries that every ledger has counted, and the oldest beyond the most that are kept.

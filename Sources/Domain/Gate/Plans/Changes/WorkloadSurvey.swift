@@ -20,7 +20,9 @@ struct WorkloadSurvey: Sendable {
         grant = request.changes.first { $0.kind == .grant }.map { RequestedGrant($0, of: request, pools, in: context) }
         let groups = Self.groups(in: request, context.policies.workloadKinds)
         guard !groups.isEmpty || hasTotals && context.policies.limitsPods else { return }
-        var listed = context.commitments.workloads.filter { $0.endedAt == nil }
+        var listed = context.commitments.workloads.filter {
+            $0.endedAt == nil && ($0.isObserved != true || $0.namespace == request.namespace)
+        }
         let counted = groups.map { places in
             listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
         }
@@ -28,7 +30,7 @@ struct WorkloadSurvey: Sendable {
             let change = request.changes[places[0]]
             return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
         }
-        let trees = context.ownerTrees { _ in true }
+        let trees = context.allOwnerTrees
         let present = add(listed, besides: targets, in: request.namespace, of: trees, context)
         guard !groups.isEmpty else { return }
         let context = context.withHoldings(in: trees, of: targets.compactMap(\.self), in: request.namespace)
@@ -50,7 +52,8 @@ struct WorkloadSurvey: Sendable {
         let trees = context.ownerTrees {
             policy.countsPods(in: $0, labels: context.commitments.namespaceLabels[$0], context.policies.workloadKinds)
         }
-        _ = add(context.commitments.workloads.filter { $0.endedAt == nil }, besides: [], in: "", of: trees, context)
+        let reserved = context.commitments.workloads.filter { $0.endedAt == nil && $0.isObserved != true }
+        _ = add(reserved, besides: [], in: "", of: trees, context)
     }
 
     /// In the order of the request.
@@ -117,18 +120,9 @@ struct WorkloadSurvey: Sendable {
     }
 
     /// The objects that a total of the policy depends on, and that cannot be read.
-    func unread(by policy: CompiledPolicy, in context: GateContext) -> [UnreadWorkloads] {
-        let kinds = context.policies.workloadKinds
-        let all = context.commitments.existing.unread
-        guard !all.isEmpty, policy.countsPods(kinds) else { return [] }
-        // An autoscaler that cannot be read hides the size of the workload that it scales.
-        let isScaled = policy.namedKinds.contains { kinds[$0]?.hasReplicas == true }
-        return all.filter { unread in
-            let namespace = unread.namespace
-            return
-                (unread.isNeededByAll || policy.matches(unread.kind)
-                || (isScaled && kinds.autoscalerKinds.contains(unread.kind)))
-                && (namespace.isEmpty || policy.covers(namespace: namespace, labels: labels(namespace, context)))
+    func unread(by policy: CompiledPolicy, for scope: SpendScope, in context: GateContext) -> [UnreadWorkloads] {
+        context.unread(forTotalOf: policy) {
+            scope.isAbout($0) && policy.covers(namespace: $0, labels: labels($0, context))
         }
     }
 

@@ -2,10 +2,16 @@ import Findings
 import InterlockAPI
 
 extension GateInput {
+    /// Why the grant of the request does not cover it, so that the policies alone judge it; nil if it does.
+    package var reasonAgainstGrant: String? { changes.lazy.compactMap(\.outsideOfGrant).first }
+
+    /// What the workload of the request needs under a grant; nil if that has no limit.
+    package var leasedSize: LeasedSize? { changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) } }
+
     /// Why the request's grant denies it. An approval cannot help, because the grant is all that was agreed.
     var grantFindings: [Finding] {
         guard let grant = request.grant else { return workloads.grant?.findings ?? [] }
-        if let reason = changes.lazy.compactMap(\.outsideOfGrant).first { return [.grantNotApplicable(cause: reason)] }
+        if let reason = reasonAgainstGrant { return [.grantNotApplicable(cause: reason)] }
         let (status, kinds) = (grant.status, context.policies.workloadKinds)
         return changes.filter { $0.change.state.isGranted && $0.change.state.lease != nil }.flatMap {
             change -> [Finding] in
@@ -45,19 +51,5 @@ extension LeasedSize {
             size[keyPath: amount] = max(self[keyPath: amount], other?[keyPath: amount] ?? 0)
         }
         return size
-    }
-}
-
-extension Gate {
-    /// Why the grant of a request does not cover it, so that the policies alone judge it; nil if it does.
-    package static func reason(againstGrantOf request: ChangeRequest, in context: GateContext) -> String? {
-        GateInput(request, in: context, hasTotals: false).changes.lazy.compactMap(\.outsideOfGrant).first
-    }
-
-    /// What the workload of a request needs under a grant; nil if that has no limit.
-    package static func size(of request: ChangeRequest, in context: GateContext) -> LeasedSize? {
-        GateInput(request, in: context, hasTotals: false).changes.first.flatMap {
-            LeasedSize(of: $0, context.policies.workloadKinds)
-        }
     }
 }

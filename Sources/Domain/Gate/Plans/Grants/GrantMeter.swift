@@ -11,30 +11,32 @@ package struct GrantMeter: Sendable {
     private static let idleInterval: Duration = .seconds(60)
 
     package private(set) var status: GrantStatus
-    /// The workloads that still have pods with GPUs.
-    private var running: Set<WorkloadID> = []
+    /// The workloads that still have pods with GPUs; nil if that is unknown.
+    private var running: Set<WorkloadID>?
     /// Up to now, without assumptions.
     private var measured: Money
 
-    /// - Parameters:
-    ///   - leases: of the grant, including the ended ones.
-    ///   - watchedSince: the time from which every pod was seen; nil while pods cannot be read.
-    package init(
-        _ earlier: GrantStatus, in namespace: String, leases: [WorkloadLease], watchedSince: Timestamp?,
-        _ context: GateContext
-    ) {
+    /// While its pods or their nodes are unread, nothing is measured. A later measurement includes that time.
+    ///
+    /// - Parameter leases: of the grant, including the ended ones.
+    package init(_ earlier: GrantStatus, in namespace: String, leases: [WorkloadLease], _ snapshot: Snapshot) {
+        let context: GateContext = snapshot.context
         status = earlier
         measured = earlier.spent
         let now: Timestamp = context.now.withoutFraction
         status.gpus = leases.filter { $0.endedAt == nil }.reduce(0) { $0 + ($1.size?.gpus ?? 0) }
-        guard let watchedSince else { return }
+        guard context.unread(forPodsIn: { $0 == namespace }).isEmpty,
+            let watchedSince = context.commitments.existing.podsWatchedSince
+        else { return }
+        var running: Set<WorkloadID> = []
         let through: Timestamp = max(earlier.through, now + (.zero - Self.lag))
         var (hourly, atStart) = (Money.zero, Money.zero)
         for (run, amount) in Self.runs(of: leases, in: namespace, since: earlier.through, context) {
             func cost(until end: Timestamp) -> Money {
                 amount.hourly.scaled(by: max(0, min(end, run.until ?? end).second - run.from.second), over: 3_600)
             }
-            if run.from <= earlier.through { atStart = atStart + amount.hourly }
+            // The stored rate includes the pods that had started within the lag.
+            if run.from <= earlier.through + Self.lag { atStart = atStart + amount.hourly }
             if run.from <= now, run.until.map({ $0 > now }) ?? true {
                 hourly = hourly + amount.hourly
             }
@@ -54,6 +56,7 @@ package struct GrantMeter: Sendable {
         let gap: Int64 = max(0, min(watchedSince, through).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
         (status.through, status.hourly) = (through, hourly)
+        self.running = running
         let active = Set(running.map { "\($0.kind.name) \($0.name)" })
         for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
         {
@@ -74,14 +77,16 @@ package struct GrantMeter: Sendable {
             return RaisedWorkload(entry)
         }
         return PodCosts(
-            section, since: start, raised: tops, context.commitments, prices: context.prices, includesPools: true
+            section, since: start, raised: tops, PoolRoom(context.commitments), prices: context.prices,
+            includesPools: true
         )
         .runs.filter { owners.contains($0.key.owner) }
     }
 
     /// Whether the ledger can forget an ended lease of the grant.
     package func hasCounted(_ lease: WorkloadLease) -> Bool {
-        !lease.isMeasured || (lease.endedAt.map { $0 < status.through } ?? false && !running.contains(lease.id))
+        !lease.isMeasured
+            || (lease.endedAt.map { $0 < status.through } ?? false && running?.contains(lease.id) == false)
     }
 
     /// Only the clock, measured cost or a revocation stop a grant. Assumed cost never does.

@@ -131,9 +131,9 @@ extension GrantStatus {
 
 extension Gate {
     /// Why a grant could not replace a request, because it would not let these writes pass; nil if it would.
-    package static func reason(against grant: Grant, replacing request: ChangeRequest, in context: GateContext)
-        -> String?
-    {
+    package static func reason(against grant: Grant, replacing input: GateInput) -> String? {
+        let request: ChangeRequest = input.asked
+        let context: GateContext = input.context
         var status = GrantStatus()
         (status.terms, status.until) = (grant, context.now + .seconds(3_600))
         var gpus: Int = 0
@@ -141,11 +141,12 @@ extension Gate {
             var one = request
             (change.state.isGranted, change.state.grantedUIDs) = (change.before == nil, [])
             (one.changes, one.lease, one.grant) = ([change], nil, ActiveGrant(task: "", status: status))
-            if let reason = reason(againstGrantOf: one, in: context) {
+            let granted = GateInput(one, in: context, hasTotals: false)
+            if let reason = granted.reasonAgainstGrant {
                 return change.before == nil
                     ? reason : "it covers an existing object only for a routine action without a loss"
             }
-            if change.before == nil { gpus += size(of: one, in: context)?.gpus ?? 0 }
+            if change.before == nil { gpus += granted.leasedSize?.gpus ?? 0 }
         }
         return gpus > grant.gpus ? "the request needs \(gpus) GPUs, and the grant has \(grant.gpus)" : nil
     }

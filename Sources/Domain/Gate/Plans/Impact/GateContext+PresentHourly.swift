@@ -10,9 +10,7 @@ extension GateContext {
         }
         guard let entry else { return (.zero, .zero) }
         guard entry.isObserved == true else { return (entry.minHourly ?? entry.hourly, entry.hourly) }
-        if [kind, .horizontalPodAutoscaler].contains(where: { commitments.existing.hides($0, in: namespace) }) {
-            return nil
-        }
+        guard unread(forWorkloadOf: kind, in: namespace).isEmpty else { return nil }
         let branch = ownerTrees { $0 == namespace }.first?.branches[entry.id]
         func hourly(_ bound: WorkloadShape.Bound) -> Money {
             let pods: Money = branch?.pods.reduce(.zero) { $0 + $1.amount.hourly } ?? .zero

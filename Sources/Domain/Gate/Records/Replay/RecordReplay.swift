@@ -120,7 +120,7 @@ package struct RecordReplay: Sendable {
 
 extension ReplayedChange {
     fileprivate mutating func judge(_ input: GateInput) {
-        let assessment: Assessment = Gate.assess(input.request, input)
+        let assessment: Assessment = Gate.assess(input)
         switch assessment.verdict.decision {
         case .allow, .warn: return
         case .requireApproval:

@@ -59,12 +59,19 @@ extension Gate {
     public static func objection(to request: ChangeRequest, for purpose: WritePurpose, in context: GateContext)
         -> WriteObjection?
     {
-        let holding = denials(of: request, past: purpose.emergencies, in: context).filter {
+        var request = request
+        request.isAdmitted = true
+        return objection(to: GateInput(request, in: context), for: purpose)
+    }
+
+    /// - Parameter input: from `Snapshot.evaluate(admitted:)`.
+    package static func objection(to input: GateInput, for purpose: WritePurpose) -> WriteObjection? {
+        let holding = denials(of: input, past: purpose.emergencies).filter {
             purpose.isHeld(by: $0.kind)
         }
         if !holding.isEmpty { return .held(holding.map(\.message).joined(separator: "; ")) }
         guard case .rollback(let tolerated) = purpose else { return nil }
-        let newer = violations(of: request, \.after, in: context).filter {
+        let newer = violations(of: input.asked, \.after, in: input.context).filter {
             !tolerated.contains(digest(of: $0.violation))
                 && !tolerated.contains(digest(of: EarlierDigests.violation(of: $0)))
         }
@@ -75,6 +82,13 @@ extension Gate {
     /// doing so adds no new risk. See `docs/decisions/0005`.
     public static func toleratedViolations(before request: ChangeRequest, in context: GateContext) -> [String] {
         violations(of: request, \.before, in: context).map { digest(of: $0.violation) }
+    }
+
+    /// The same for some of the changes of an evaluated request.
+    package static func toleratedViolations(before changes: [TargetChange], of input: GateInput) -> [String] {
+        var part: ChangeRequest = input.asked
+        part.changes = changes
+        return toleratedViolations(before: part, in: input.context)
     }
 
     /// The rules that deny the state of the targets either before or after the request.

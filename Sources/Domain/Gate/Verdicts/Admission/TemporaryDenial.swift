@@ -74,3 +74,9 @@ public struct TemporaryDenial: Sendable, Hashable {
 extension RuleVerdict {
     fileprivate var isAboutPrices: Bool { kind == .price || kind.isBudget }
 }
+
+extension TemporaryDenial {
+    package init?(_ assessment: Assessment, of input: GateInput) {
+        self.init(assessment, of: input.asked, in: input.context)
+    }
+}

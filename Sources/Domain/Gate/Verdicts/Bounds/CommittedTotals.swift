@@ -40,6 +40,22 @@ extension CompiledPolicy {
     {
         let policies = PolicySet(others.policies.filter { $0.name != name } + [self])
         let context = GateContext(policies: policies, prices: prices, commitments: commitments, now: prices.instant)
+        return totals(within: context)
+    }
+
+    /// Throws if some of its workloads are unread.
+    package func totals(in snapshot: Snapshot) throws(NotReady) -> CommittedTotals {
+        let all: [CompiledPolicy] = snapshot.policies.policies
+        let context: GateContext =
+            all.contains { $0 === self }
+            ? snapshot.context : snapshot.context.with(PolicySet(all.filter { $0.name != name } + [self]))
+        try context.unread(forTotalOf: self) { covers(namespace: $0, labels: context.commitments.namespaceLabels[$0]) }
+            .requireNone()
+        return totals(within: context)
+    }
+
+    private func totals(within context: GateContext) -> CommittedTotals {
+        let policies: PolicySet = context.policies
         let (ledger, survey) = (context.commitments.ledger(of: self), WorkloadSurvey(for: self, in: context))
         func workloads(_ measure: Measure, _ scope: SpendScope = .all) -> WorkloadTotal {
             WorkloadTotal(of: self, measure, for: scope, survey, request: nil, in: context)

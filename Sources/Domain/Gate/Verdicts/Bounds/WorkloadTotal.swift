@@ -28,11 +28,7 @@ struct WorkloadTotal {
                 amount.value(of: measure), gpus: amount.value(of: .count(.gpus)), traits.time, queue: traits.queue,
                 isWaiting: traits.isWaiting, isRequested: traits.agent != nil || traits.task != nil, in: namespace)
         }
-        for unread in survey.unread(by: policy, in: context) {
-            // Unreadable objects could be in any namespace, so they count toward this one. No agent or task owns them.
-            let namespace = unread.namespace.isEmpty ? request?.namespace ?? "" : unread.namespace
-            if scope.counts(namespace: namespace, agent: nil, task: nil) { problems.append(unread.message) }
-        }
+        problems += survey.unread(by: policy, for: scope, in: context).map(\.message)
         problems.sort()
         var sums = (before: sum, after: sum)
         if let request {

@@ -13,7 +13,12 @@ extension Gate {
     public static func explain(_ assessment: Assessment, of request: ChangeRequest, in context: GateContext)
         -> PlanExplanation
     {
-        let input = GateInput(request, in: context)
+        explain(assessment, of: GateInput(request, in: context))
+    }
+
+    package static func explain(_ assessment: Assessment, of input: GateInput) -> PlanExplanation {
+        let request: ChangeRequest = input.asked
+        let context: GateContext = input.context
         let scopes = context.policies.policies.filter { $0.enforcement != .audit }
             .compactMap { PolicyScope($0, of: input) }
         let enforced = scopes.map(\.policy).filter { $0.enforcement == .enforce }

@@ -58,8 +58,11 @@ extension Gate {
     ) -> [RuleVerdict] {
         var request = request
         request.isAdmitted = true
-        let input = GateInput(request, in: context)
-        let scopes = context.policies.policies.filter { $0.enforcement == .enforce }
+        return denials(of: GateInput(request, in: context), past: emergencies)
+    }
+
+    static func denials(of input: GateInput, past emergencies: Set<String>) -> [RuleVerdict] {
+        let scopes = input.context.policies.policies.filter { $0.enforcement == .enforce }
             .compactMap { PolicyScope($0, of: input) }
         return NodePoolGrants.denials(of: input) + OpenKinds.denials(of: input, scopes)
             + scopes.flatMap { scope in

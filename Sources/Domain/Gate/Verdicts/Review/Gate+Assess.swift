@@ -9,10 +9,11 @@ extension Gate {
     /// denial with a message. Takes time in proportion to the changes times the policies, for any number of committed pools.
     /// Only the message about a missing price looks through pools: those without one, up to the first that the policy matches.
     public static func assess(_ request: ChangeRequest, in context: GateContext) -> Assessment {
-        assess(request, GateInput(request, in: context))
+        assess(GateInput(request, in: context))
     }
 
-    static func assess(_ request: ChangeRequest, _ input: GateInput) -> Assessment {
+    package static func assess(_ input: GateInput) -> Assessment {
+        let request: ChangeRequest = input.asked
         let context: GateContext = input.context
         var findings = PolicyFindings()
         for policy in context.policies.policies {

@@ -6,8 +6,11 @@ extension Gate {
     ///
     /// For display only: the verdict has the denials.
     public static func budgets(of request: ChangeRequest, in context: GateContext) -> [BudgetOutlook] {
-        let input = GateInput(request, in: context)
-        return context.policies.policies.filter { $0.enforcement == .enforce }
+        budgets(of: GateInput(request, in: context))
+    }
+
+    package static func budgets(of input: GateInput) -> [BudgetOutlook] {
+        input.context.policies.policies.filter { $0.enforcement == .enforce }
             .filter { PolicyScope($0, of: input) != nil }
             .flatMap { BudgetOutlook.all(of: $0, input: input) }
     }

@@ -22,3 +22,15 @@ extension Gate {
         return estimate.cost.flatMap { cost in estimate.currency.map { (cost, $0) } }
     }
 }
+
+extension Snapshot {
+    /// See `Gate.cost(ofJob:in:running:_:)`.
+    package func cost(ofJob change: TargetChange, in namespace: String, running duration: Duration) throws(NotReady)
+        -> (amount: Money, currency: String)?
+    {
+        if policies.workloadKinds.shapes(of: change).after?.mayCost == true {
+            try context.commitments.existing.unread.filter { [.nodes, .nodePools].contains($0.role) }.requireNone()
+        }
+        return Gate.cost(ofJob: change, in: namespace, running: duration, context)
+    }
+}

@@ -4,13 +4,9 @@ extension Gate {
     /// Why an admitted write now requires an approval that its admission did not; nil if it does not.
     ///
     /// A requester has minutes to send its write. Policies and the cluster can change in that time.
-    package static func newRequirement(
-        of request: ChangeRequest, since admitted: VerdictStatus, in context: GateContext
-    )
-        -> String?
-    {
+    package static func newRequirement(of input: GateInput, since admitted: VerdictStatus) -> String? {
         let met: [RuleVerdict] = admitted.rules.filter { $0.decision == .requireApproval }
-        return assess(request, in: context).verdict.rules.first { rule in
+        return assess(input).verdict.rules.first { rule in
             guard rule.decision == .requireApproval else { return false }
             // The baseline only asks for any human, and can apply to one write of a plan that a rule covered as a whole.
             return rule.policy == RuleName.baseline ? met.isEmpty : !met.contains { $0.name == rule.name }

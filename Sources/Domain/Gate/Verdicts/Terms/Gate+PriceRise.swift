@@ -1,16 +1,14 @@
 import InterlockAPI
 
 extension Gate {
-    /// Why the writes of `request` exceed the terms of their admitted plan; nil if they do not.
+    /// Why the writes of a request exceed the terms of their admitted plan; nil if they do not.
     ///
     /// A task's own changes follow its admission at once. An agent has an hour for its writes, in which prices can rise.
-    package static func priceRise(
-        of request: ChangeRequest, since plan: PlanStatus, approvedIn approvals: ApprovalStatus?,
-        in context: GateContext
-    ) -> String? {
+    package static func priceRise(of input: GateInput, since plan: PlanStatus, approvedIn approvals: ApprovalStatus?)
+        -> String?
+    {
         // An earlier release admitted the plan, and stored no amounts for single writes.
         guard plan.terms != nil else { return nil }
-        let input = GateInput(request, in: context)
         for change in input.changes {
             guard let now = input.hourlyIncrease(of: change), let currency = input.estimate.currency else { continue }
             let planned: Money? = plan.changes.first { $0.name == change.change.name }?.hourlyIncrease

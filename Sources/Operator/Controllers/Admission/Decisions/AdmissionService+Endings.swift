@@ -8,7 +8,7 @@ extension AdmissionService {
     func confirmingEnds(of request: ChangeRequest) async throws -> ChangeRequest {
         var request = request
         guard request.changes.contains(where: { !$0.kind.isOwn }) else { return request }
-        let gate: GateContext = lock.assumed.gateContext(for: request.uid, at: context.now())
+        let gate: GateContext = try lock.assumed.snapshot(for: request.uid, at: context.now()).withoutWorkloads
         for change in Gate.leasedChanges(of: request, in: gate) {
             let verb: String = change.kind == .pod ? "delete" : "patch"
             guard

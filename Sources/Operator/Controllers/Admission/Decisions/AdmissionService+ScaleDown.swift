@@ -95,6 +95,6 @@ extension AdmissionService {
             before: pool.status.admitted?.json, after: after.json)
         let request = context.cluster.planner(in: metadata.namespace).request(
             for: .object(uid: metadata.uid), by: .init(user: Self.ownName), changes: [change])
-        return Gate.assess(request, in: lock.assumed.gateContext(for: metadata.uid, at: now)).plan
+        return Gate.assess(request, in: context.cluster.lastKnownRules(at: now)).plan
     }
 }

@@ -34,17 +34,35 @@ struct AdmissionService: Sendable {
             let name = request.task?[path: "spec", "agent"]?.stringValue ?? ""
             request.agent = RequestingAgent(name: name, riskClass: .autonomous, isEnabled: false)
         }
+        if purpose == .upkeep { return halt(of: request, at: now) }
+        do throws(NotReady) {
+            let snapshot: Snapshot = try lock.assumed.snapshot(for: request.uid, at: now)
+            return try objection(to: try snapshot.evaluate(admitted: request), for: purpose)
+        } catch {
+            return .held(error.description)
+        }
+    }
+
+    func objection(to input: GateInput, for purpose: WritePurpose) throws(NotReady) -> WriteObjection? {
+        if let objection = Gate.objection(to: input, for: purpose) {
+            if let doubt = input.doubt { throw doubt }
+            return objection
+        }
+        let snapshot: Snapshot = input.snapshot
+        guard let settling = context.cluster.deletedPolicies.settling(beside: snapshot.policies, at: snapshot.now),
+            let earlier = Gate.objection(to: try snapshot.with(settling.policies).evaluate(input.asked), for: purpose)
+        else { return nil }
+        return .held(settling.message(earlier.message))
+    }
+
+    private func halt(of request: ChangeRequest, at now: Timestamp) -> WriteObjection? {
         let policies = context.cluster.policySetNow
         let settling = context.cluster.deletedPolicies.settling(beside: policies, at: now)
-        // Fast path, because this runs for every plan and step: only a halt can block upkeep, so without one the gate
-        // is skipped.
-        if purpose == .upkeep, !(settling?.policies ?? policies).policies.contains(where: { $0.spec?.halt == true }) {
-            return nil
-        }
-        let gate = lock.assumed.gateContext(for: request.uid, at: now)
-        if let objection = Gate.objection(to: request, for: purpose, in: gate) { return objection }
-        guard let settling = context.cluster.deletedPolicies.settling(beside: gate.policies, at: now),
-            let earlier = Gate.objection(to: request, for: purpose, in: gate.with(settling.policies))
+        // This runs for every plan and step, so the gate is skipped unless there is a halt.
+        guard (settling?.policies ?? policies).policies.contains(where: { $0.spec?.halt == true }) else { return nil }
+        let rules: GateContext = context.cluster.lastKnownRules(at: now)
+        if let objection = Gate.objection(to: request, for: .upkeep, in: rules.with(policies)) { return objection }
+        guard let settling, let earlier = Gate.objection(to: request, for: .upkeep, in: rules.with(settling.policies))
         else { return nil }
         return .held(settling.message(earlier.message))
     }

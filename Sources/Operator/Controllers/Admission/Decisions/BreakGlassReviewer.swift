@@ -25,7 +25,7 @@ struct BreakGlassReviewer: Sendable {
         }
         let evidence = await approvals.evidence(on: resource, subject, status.approvals)
         status.rememberUnconfirmed(evidence.provenance.proof)
-        let gateContext = admission.lock.assumed.gateContext(for: resource.metadata.uid, at: now)
+        let gateContext = context.cluster.lastKnownRules(at: now)
         let people =
             (task.map { self.people(behind: admission.agent(of: $0)) } ?? [])
             + evidence.provenance.coEditors.map { InvolvedPerson(name: $0, part: .editor) }

@@ -7,6 +7,7 @@ struct GateResult: Sendable {
     /// The previous decision, as stored in the object's status.
     typealias Stored = (plan: PlanStatus?, verdict: VerdictStatus?, approvals: ApprovalStatus?)
 
+    let input: GateInput
     var assessment: Assessment
     var admission: Admission
     /// The break-glass approvals that this decision uses.
@@ -24,30 +25,30 @@ struct GateResult: Sendable {
     /// - Parameters:
     ///   - stored: has the time and use of earlier approvals, and the plan that a new one is compared with.
     ///   - hidesValues: whether to leave out the values that only readers of the targets may see.
-    init(
-        _ request: ChangeRequest, in context: GateContext, evidence: ApprovalEvidence, stored: Stored,
-        hidesValues: Bool
-    ) {
+    init(_ input: GateInput, evidence: ApprovalEvidence, stored: Stored = (nil, nil, nil), hidesValues: Bool) {
+        self.input = input
+        let request: ChangeRequest = input.asked
+        let snapshot: Snapshot = input.snapshot
         let earlier = stored.approvals
-        assessment = Gate.assess(request, in: context)
+        assessment = Gate.assess(input)
         if hidesValues { assessment.plan.hideValues(of: request) }
-        assessment.follow(stored.plan, verdict: stored.verdict, of: request, at: context.now)
+        assessment.follow(stored.plan, verdict: stored.verdict, of: request, at: snapshot.now)
         assessment.involved += evidence.provenance.coEditors.map { InvolvedPerson(name: $0, part: .editor) }
         retryAfter = evidence.retryAfter
         unknownRequesterReason = evidence.provenance.unknownRequesterReason
         let decision = Gate.decide(
             assessment, requester: request.requester, notes: evidence.notes, earlier: earlier?.given ?? [],
             terms: earlier?.terms ?? [], used: Set(earlier?.used ?? []), trust: evidence.provenance.trust,
-            signers: context.signers,
-            now: context.now)
+            signers: snapshot.signers,
+            now: snapshot.now)
         breakGlass = decision.breakGlass
         admission = decision.admission.with(
-            used: UsedApproval.kept(earlier?.used ?? [], notes: evidence.notes, now: context.now),
+            used: UsedApproval.kept(earlier?.used ?? [], notes: evidence.notes, now: snapshot.now),
             evidence.provenance.proof)
         if case .denied(let approvals, _, _) = admission,
             !approvals.given.contains(where: { $0.counts && $0.answer == .deny })
         {
-            temporaryDenial = TemporaryDenial(assessment, of: request, in: context)
+            temporaryDenial = TemporaryDenial(assessment, of: input)
         }
     }
 
@@ -55,8 +56,8 @@ struct GateResult: Sendable {
     ///
     /// - Parameter stored: from the object's status. Its explanation is reused if nothing else changed and the budgets
     ///   moved only slightly.
-    mutating func explain(_ request: ChangeRequest, in context: GateContext, stored: Stored = (nil, nil, nil)) {
-        let fresh = Gate.explain(assessment, of: request, in: context)
+    mutating func explain(stored: Stored = (nil, nil, nil)) {
+        let fresh = Gate.explain(assessment, of: input)
         assessment.plan.explanation = stored.plan?.explanation
         let isStored =
             assessment.plan == stored.plan && assessment.verdict == stored.verdict && approvals == stored.approvals

@@ -8,7 +8,8 @@ extension GuardedReconciler {
     /// Submits a direct edit for admission, and records the result.
     func judge(_ resource: Resource, _ earlier: Resource.Status, now: Timestamp) async throws -> Outcome {
         if let message = context.cluster.notReadyReason() {
-            return try await writer.record(.undecided(message), of: resource, earlier: earlier, now: now)
+            return try await writer.record(
+                .undecided(NotReady(because: message)), of: resource, earlier: earlier, now: now)
         }
         var plan = try await writer.newPlan(on: resource, earlier)
         let signatures = try await SignatureRecord(checking: &plan.evidence.notes, on: resource.metadata.uid, context)

@@ -11,14 +11,12 @@ extension GuardedReconciler {
         _ admitted: Resource.Spec, of resource: Resource, _ status: inout Resource.Status, now: Timestamp
     ) {
         // With outdated caches, the condition stays as it is.
-        guard context.cluster.notReadyReason() == nil else { return }
+        guard let rules = context.cluster.currentRules(at: now) else { return }
         let metadata = resource.metadata
         let object = AdmittedObject(
             kind: Resource.targetKind, key: resource.key, labels: metadata.labels,
             namespaceLabels: context.cluster.labels(ofNamespace: metadata.namespace), spec: admitted.json)
-        // These rules have no budgets, so what was spent does not matter.
-        let context = admission.lock.assumed.gateContext(for: metadata.uid, spend: .nothingSpent, at: now)
-        let verdicts = Gate.violations(of: object, in: context)
+        let verdicts = Gate.violations(of: object, in: rules)
         let reasons = verdicts.map(\.message).joined(separator: "; ")
         status.conditions.mark(
             ConditionType.outOfBounds, reason: ConditionReason.policyChanged,

@@ -59,7 +59,14 @@ struct GuardedStatusWriter<Actuating: Actuator>: Sendable {
         let message: String
         switch stop {
         case .refused(let result): return try await refuse(resource, earlier: earlier, result: result, now: now)
-        case .undecided(let reason): message = reason
+        case .undecided(let reason):
+            // The plan that approvers have seen stays, with their approvals.
+            if let ready = earlier.conditions[ConditionType.ready], ready.reason == ConditionReason.awaitingApproval,
+                ready.observedGeneration == resource.metadata.generation
+            {
+                return try await save(earlier, of: resource) == .outdated ? .requeue : .outdatedCache
+            }
+            message = reason.description
         case .held(let reason, _, _): message = "held: \(reason)"
         }
         return try await wait(

@@ -1,6 +1,5 @@
 import KubeCore
 import KubeRuntime
-import Synchronization
 
 /// Serializes admissions, so that two changes never use the same remaining budget.
 final class AdmissionLock: Sendable {
@@ -8,8 +7,6 @@ final class AdmissionLock: Sendable {
     let assumed: AssumedAdmissions
     private let lock = AsyncLock()
     private let underWay = WritesUnderWay()
-    // A mutex, because the compiler cannot see that only holders of the lock use it.
-    private let unfinished: Mutex<Task<Void, Never>?> = Mutex(nil)
 
     init(cluster: ClusterCache) {
         assumed = AssumedAdmissions(cluster: cluster)
@@ -17,19 +14,7 @@ final class AdmissionLock: Sendable {
 
     /// Runs `body` while no admission is being decided. Use it to update records that decisions read, such as ledgers.
     func betweenAdmissions<Result: Sendable>(_ body: () async throws -> Result) async rethrows -> Result {
-        try await withLock(body)
-    }
-
-    /// Under the lock: lets `write` go on after the holder has returned. The next holder waits for it.
-    func finishLater(_ write: @escaping @Sendable () async -> Void) {
-        unfinished.withLock { $0 = Task(operation: write) }
-    }
-
-    private func withLock<Result: Sendable>(_ body: () async throws -> Result) async rethrows -> Result {
-        try await lock.withLock {
-            await unfinished.withLock { $0.take() }?.value
-            return try await body()
-        }
+        try await lock.withLock(body)
     }
 
     /// What `decide` has found under the lock.
@@ -49,7 +34,7 @@ final class AdmissionLock: Sendable {
     func admitting<Result: Sendable>(
         _ decide: () async throws -> Decision<Result>, then write: (Result) async throws -> StatusWrite
     ) async throws -> (result: Result, write: StatusWrite?) {
-        let (decision, number) = try await withLock { () -> (Decision<Result>, Int?) in
+        let (decision, number) = try await lock.withLock { () -> (Decision<Result>, Int?) in
             let decision = try await decide()
             guard case .admit(_, let entry) = decision else { return (decision, nil) }
             if let entry { assumed.add(entry.uncertain) }
@@ -72,7 +57,7 @@ final class AdmissionLock: Sendable {
 
     /// Returns when each admission that began before this call has been written, or has failed.
     func waitForAdmissions() async {
-        await withLock {}
+        await lock.withLock {}
         await underWay.wait()
     }
 

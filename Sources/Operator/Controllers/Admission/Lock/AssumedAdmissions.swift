@@ -60,14 +60,11 @@ final class AssumedAdmissions: Sendable {
 
     /// The input of the gate. Without the admission lock it is a preview: another admission may come first.
     ///
-    /// - Parameters:
-    ///   - uid: of the requesting object, whose own reservation does not count against it.
-    ///   - spend: what was spent, if more is known than the ledgers contain.
-    func gateContext(for uid: String, spend: SpendBook? = nil, at now: Timestamp) -> GateContext {
-        GateContext(
-            policies: cluster.policySetNow, prices: cluster.prices(at: now),
-            commitments: commitments(without: uid, at: now),
-            spend: spend ?? cluster.spendBookNow, signers: cluster.signerFilesNow, now: now)
+    /// - Parameter uid: of the requesting object, whose own reservation does not count against it.
+    func snapshot(for uid: String = "", at now: Timestamp) throws(NotReady) -> Snapshot {
+        // Read the entries before the cache's totals, so that no admission is missed in between.
+        let entries: [Entry] = currentEntries()
+        return try cluster.snapshot(for: uid, at: now) { add(entries, without: uid, to: &$0, at: now) }
     }
 
     /// Whether there is an entry for this object.
@@ -129,10 +126,7 @@ final class AssumedAdmissions: Sendable {
     }
 
     /// The cost grows with the number of entries, not with that of tasks and pools.
-    private func commitments(without uid: String, at now: Timestamp) -> Commitments {
-        // Read the entries before the cache's totals, so that no admission is missed in between.
-        let entries = currentEntries()
-        var commitments = cluster.commitments(without: uid)
+    private func add(_ entries: [Entry], without uid: String, to commitments: inout Commitments, at now: Timestamp) {
         for entry in entries {
             switch entry {
             case .pool(let key, _, _, let status):
@@ -147,7 +141,6 @@ final class AssumedAdmissions: Sendable {
             case .task, .grant, .uncertainPool: break
             }
         }
-        return commitments
     }
 
     /// Removes the entries that the caches show, and returns the others.

@@ -43,6 +43,8 @@ struct AdmissionPipeline: Sendable {
         let status: Stored
         let result: GateResult?
         var hold: WorkloadList.Hold = WorkloadList.Hold()
+        /// The write of the workload ledger that must succeed before the request passes.
+        var receipt: WorkloadLedger.Receipt?
     }
 
     private func pass<Stored: Sendable>(
@@ -53,7 +55,7 @@ struct AdmissionPipeline: Sendable {
             throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
         }
         // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
-        let first: GateResult?
+        let first: Judgment
         switch judge(request, isStored: true, at: now) {
         case .success(let result): first = result
         case .failure(let stop):
@@ -61,9 +63,9 @@ struct AdmissionPipeline: Sendable {
             return .failure(stopped(stop, request, at: now))
         }
         // 2. Record what the policies require in the journal.
-        recordJudgement(first, of: request, at: now)
-        if let first, let message = await missingRecord(for: request, first.assessment) {
-            return .failure(.held(message, until: nil, first))
+        recordJudgement(first.result, of: request, at: now)
+        if let result = first.result, let message = await missingRecord(for: request, result.assessment) {
+            return .failure(.held(message, until: nil, result))
         }
         // 3. Confirm the caches with the API server wherever stale data could let the request through.
         guard try await admission.knowsAllPolicies(request.newPlan?.policies) else {
@@ -74,7 +76,9 @@ struct AdmissionPipeline: Sendable {
         let (decided, write) = try await admission.lock.admitting {
             try await decideAndReserve(request, after: first, at: now, record)
         } then: { decided in
-            try await save(try decided.get().status)
+            let passed: Passed<Stored> = try decided.get()
+            try await passed.receipt?.wait()
+            return try await save(passed.status)
         }
         switch decided {
         case .failure(let stop): return .failure(stopped(stop, request, at: now))
@@ -88,7 +92,7 @@ struct AdmissionPipeline: Sendable {
     ///
     /// - Returns: the gate's result, and what would hold the request although the gate admits it.
     func preview(_ request: AdmissionRequest, at now: Timestamp) -> Result<GateResult?, AdmissionStop> {
-        judge(request, isStored: false, at: now).flatMap { result in
+        judge(request, isStored: false, at: now).map(\.result).flatMap { result in
             guard let result, let task = request.newPlan?.task,
                 let hold = autonomy.foreseenHold(of: task, under: result.assessment.autonomy, at: now)
             else { return .success(result) }
@@ -99,7 +103,7 @@ struct AdmissionPipeline: Sendable {
     private typealias Decided<Stored: Sendable> = Result<Passed<Stored>, AdmissionStop>
 
     private func decideAndReserve<Stored: Sendable>(
-        _ request: AdmissionRequest, after first: GateResult?, at now: Timestamp,
+        _ request: AdmissionRequest, after first: Judgment, at now: Timestamp,
         _ record: (GateResult?) throws -> Record<Stored>
     ) async throws -> AdmissionLock.Decision<Decided<Stored>> {
         // Open the ledgers before the decision, so that the reservation fails if they change in the meantime. A step of
@@ -108,29 +112,32 @@ struct AdmissionPipeline: Sendable {
         if let plan, let task = plan.task { try requireSoleUse(of: plan.targets, by: task) }
         let budgets = plan == nil ? [] : try await ledgers.openLedgers(for: request.change, at: now)
         let workloads = plan == nil ? nil : try ledgers.workloadLedger(for: request.change)
-        let result: GateResult?
-        switch judge(request, isStored: true, reusing: (first?.assessment.plan, first?.assessment.verdict), at: now) {
-        case .success(let passed): result = passed
+        let words: Words = (first.result?.assessment.plan, first.result?.assessment.verdict)
+        let judgment: Judgment
+        switch judge(request, isStored: true, after: first, reusing: words, at: now) {
+        case .success(let passed): judgment = passed
         case .failure(let stop): return .stop(.failure(stop))
         }
+        let result: GateResult? = judgment.result
         let (status, entry) = try record(result)
         var passed = Passed(status: status, result: result)
         if plan == nil, request.subject == .write {
-            try await ledgers.recordLeases(of: request.change, names: request.createdNames, at: now)
+            passed.receipt = try await ledgers.recordLeases(of: judgment.input, names: request.createdNames)
         }
         guard let plan, let assessment = result?.assessment else { return .admit(.success(passed), entry) }
         let isApproved = assessment.verdict.decision == .requireApproval
         if workloads == nil {
-            try await ledgers.createWorkloadLedger(ifNeededBy: request.change, isApproved: isApproved, at: now)
+            try await ledgers.createWorkloadLedger(ifNeededBy: judgment.input, isApproved: isApproved)
         }
         if let task = plan.task, let hold = try await autonomy.begin(task, under: assessment.autonomy, at: now) {
             return .stop(.failure(.held(hold.message, until: hold.until, result)))
         }
         try await ledgers.reserve(assessment.plan.digest, for: request.holder, in: budgets, at: now)
         if let workloads {
-            passed.hold = try await ledgers.count(
-                request.change, isApproved: isApproved, jobs: plan.jobs,
-                in: workloads, at: now)
+            (passed.hold, passed.receipt) = try ledgers.count(
+                judgment.input, isApproved: isApproved, jobs: plan.jobs, in: workloads)
+            // Once the lock is released, a failure would leave the entry counting until its object changes.
+            if entry != nil { try await passed.receipt.take()?.wait() }
         }
         return .admit(.success(passed), entry)
     }

@@ -52,6 +52,8 @@ struct AdmissionRequest: Sendable {
     let basis: Basis
     /// For a direct write that passes as a step of its task: the name of the object that it creates, by its change.
     var createdNames: [String: String] = [:]
+    /// An earlier evaluation of the change, which is used again if nothing has changed.
+    var input: GateInput?
 
     init(_ subject: AdmissionSubject, of resource: some CustomResource, change: ChangeRequest, basis: Basis) {
         self.subject = subject
@@ -75,7 +77,7 @@ struct AdmissionRequest: Sendable {
 /// Why a request is not admitted now.
 enum AdmissionStop: Error {
     /// The controller cannot decide yet, for example because a cache or a ledger is not up to date.
-    case undecided(String)
+    case undecided(NotReady)
     /// The plan is denied, or waits for approval.
     case refused(GateResult)
     /// A temporary condition, such as a freeze or a halt, holds the request. `until` is nil if its end is unknown.
@@ -91,7 +93,8 @@ enum AdmissionStop: Error {
 
     var message: String {
         switch self {
-        case .undecided(let message), .held(let message, _, _): message
+        case .undecided(let reason): reason.description
+        case .held(let message, _, _): message
         case .refused(let result): result.denialMessage
         }
     }

@@ -9,10 +9,11 @@ extension Ledgers {
     /// Throws if an admitted change is about to replace the pool's nodes, because the lease was not planned for the new
     /// ones.
     func targets(
-        _ targets: [AdmittedTarget], leasedBy request: ChangeRequest, at now: Timestamp
+        _ targets: [AdmittedTarget], leasedBy input: GateInput
     ) throws -> [AdmittedTarget] {
+        let request: ChangeRequest = input.asked
         guard request.lease != nil else { return targets }
-        let commitments = lock.assumed.gateContext(for: request.uid, at: now).commitments
+        let commitments = input.snapshot.withoutWorkloads.commitments
         return try targets.map { target in
             guard target.kind == .gpuNodePool,
                 let pool = commitments[ObjectKey(namespace: request.namespace, name: target.name)]

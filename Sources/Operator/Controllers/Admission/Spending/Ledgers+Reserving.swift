@@ -52,23 +52,29 @@ extension Ledgers {
     /// Under the same lock, before the status that admits: writes the reservations. Throws if a ledger has changed
     /// since it was opened.
     func reserve(_ plan: String, for holder: ReservationHolder, in open: [OpenLedger], at now: Timestamp) async throws {
-        for one in open {
-            var reservation = Reservation()
-            reservation.holder = holder.title
-            reservation.uid = holder.uid
-            reservation.digest = plan
-            reservation.hourly = one.hourly
-            reservation.at = now
-            var status = one.ledger.status
-            status.reservations = one.reservations + [reservation]
-            status.reserved = status.reservations.reduce(.zero) { $0 + $1.hourly }
-            guard
-                try await context.cluster.ledgerCache.write(status, of: one.ledger, through: context.client(of: self))
-                    != nil
-            else {
-                throw ControllerError.outdatedRead("SpendLedger \(one.ledger.metadata.name)")
-            }
+        // The API server takes long for a ledger with many accounts, and can write several at a time.
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for one in open { group.addTask { try await reserve(plan, for: holder, in: one, at: now) } }
+            try await group.waitForAll()
         }
+    }
+
+    private func reserve(_ plan: String, for holder: ReservationHolder, in open: OpenLedger, at now: Timestamp)
+        async throws
+    {
+        var reservation = Reservation()
+        reservation.holder = holder.title
+        reservation.uid = holder.uid
+        reservation.digest = plan
+        reservation.hourly = open.hourly
+        reservation.at = now
+        var status = open.ledger.status
+        status.reservations = open.reservations + [reservation]
+        status.reserved = status.reservations.reduce(.zero) { $0 + $1.hourly }
+        guard
+            try await context.cluster.ledgerCache.write(status, of: open.ledger, through: context.client(of: self))
+                != nil
+        else { throw ControllerError.outdatedRead("SpendLedger \(open.ledger.metadata.name)") }
     }
 
     /// The cost per hour that a request adds to what a policy covers; nil if it adds nothing. A change without a known

@@ -11,5 +11,6 @@ struct Ledgers: Sendable {
     /// Nil in a preview.
     let modelCosts: ModelCosts?
     let requests: LedgerRequests
-    let steady: SteadyUsage
+    /// Nil where nothing tells it about changes; each verdict then counts all pools.
+    let running: RunningSpend?
 }

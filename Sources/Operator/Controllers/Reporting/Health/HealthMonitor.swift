@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
@@ -138,6 +139,8 @@ final class HealthMonitor: Sendable {
             stuck(in: cluster.tasks, at: observation.now) + stuck(in: cluster.pools, at: observation.now)
             + stuck(in: cluster.agents, at: observation.now)
         observation.reported = (journal?.faults ?? []) + (hasLostHalt(at: observation.now) ? [.haltLost] : [])
+        let unread: [UnreadWorkloads] = cluster.workloads.unread.filter { $0.hasLasted(period, at: observation.now) }
+        if !unread.isEmpty { observation.reported.append(.kindUnreadable) }
         let (before, after) = state.withLock { state in
             let before = state.machine.stuck
             observation.reported += state.webhooks.faults
@@ -146,7 +149,10 @@ final class HealthMonitor: Sendable {
             return (before, state.machine.stuck)
         }
         metrics.record(after, at: observation.now)
-        if observation.isLeading { log(after, after: before, cacheProblem: cacheProblem) }
+        let problems: [String] = [cacheProblem].compactMap(\.self) + unread.prefix(10).map(\.message)
+        if observation.isLeading {
+            log(after, after: before, cacheProblem: problems.isEmpty ? nil : problems.joined(separator: "; "))
+        }
         publish(changed: Set(before).symmetricDifference(after))
     }
 

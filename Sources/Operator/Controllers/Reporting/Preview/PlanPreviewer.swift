@@ -36,7 +36,7 @@ package struct PlanPreviewer: Sendable {
         admission = AdmissionService(context: context, approvals: approvals, lock: lock, denials: DenialLog())
         let ledgers = Ledgers(
             context: context, lock: lock, machines: nil, history: nil, modelCosts: nil, requests: LedgerRequests(),
-            steady: SteadyUsage())
+            running: nil)
         // Only the controller may write the annotations that name a task and its plan.
         tasks = TaskReconciler(
             context: context, approvals: approvals, pipeline: AdmissionPipeline(admission: admission, ledgers: ledgers),
@@ -98,7 +98,7 @@ package struct PlanPreviewer: Sendable {
     }
 
     /// For decisions on files.
-    package func snapshot() -> ClusterSnapshot { ClusterSnapshot(context.cluster) }
+    package func snapshot() throws -> ClusterSnapshot { try ClusterSnapshot(context.cluster, at: context.now()) }
 
     /// Plans an AgentTask, GPUNodePool or AgentConfig.
     package func preview(_ object: JSONValue) async throws -> PlanPreview {
@@ -193,8 +193,7 @@ package struct PlanPreviewer: Sendable {
         preview.lease = request.change.lease
         preview.changes = request.change.changes
         preview.plannedAt = now
-        preview.budgets = Gate.budgets(
-            of: request.change, in: tasks.pipeline.gateContext(for: request, isStored: false, at: now))
+        preview.budgets = Gate.budgets(of: result.input)
         return preview
     }
 

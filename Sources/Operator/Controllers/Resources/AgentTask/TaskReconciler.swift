@@ -115,6 +115,8 @@ struct TaskReconciler: Reconciler {
         } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
             return Update(
                 status: task.status, outcome: error.isOutdatedRead ? .requeue : .outdatedPolicies, next: .nothing)
+        } catch is NotReady {
+            return Update(status: task.status, outcome: .outdatedCache, next: .nothing)
         } catch let error as Status {
             // The status shows the error, and the queue's back-off decides when to try again.
             _ = try await save(status(of: task, after: error), of: stored)

@@ -74,17 +74,19 @@ extension WriteJudge {
                     approvals: task.status.approvals,
                     task: task.spec, wasAdmitted: true))
         }
-        func stoppedVerdict(_ stop: AdmissionStop) -> WriteVerdict {
-            WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
+        func stoppedVerdict(_ stop: AdmissionStop) throws(NotReady) -> WriteVerdict {
+            if case .undecided(let reason) = stop { throw reason }
+            return WriteVerdict(.denied, because: "AgentTask \(task.metadata.name) is admitted, but \(stop.message)")
         }
         let now = context.now()
         var status = task.status
-        let gate = pipeline.gateContext(for: request, isStored: false, at: now)
-        verdict.shortages = Gate.shortages(of: change, in: gate)
+        let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: now).evaluate(change)
+        verdict.shortages = input.shortages
         let priceRise: String? = status.plan.flatMap {
-            Gate.priceRise(of: change, since: $0, approvedIn: status.approvals, in: gate)
+            Gate.priceRise(of: input, since: $0, approvedIn: status.approvals)
         }
-        if let cause = priceRise ?? status.verdict.flatMap({ Gate.newRequirement(of: change, since: $0, in: gate) }) {
+        if let cause = priceRise ?? status.verdict.flatMap({ Gate.newRequirement(of: input, since: $0) }) {
+            if let doubt = input.doubt { throw doubt }
             guard !write.review.isDryRun else { return nil }
             status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
             _ = try await context.write(status, of: task)
@@ -92,7 +94,7 @@ extension WriteJudge {
             throw ControllerError.outdatedRead("AgentTask \(task.key)")
         }
         guard !write.review.isDryRun else {
-            if case .failure(let stop) = pipeline.preview(request, at: now) { return stoppedVerdict(stop) }
+            if case .failure(let stop) = pipeline.preview(request, at: now) { return try stoppedVerdict(stop) }
             return verdict
         }
         status.steps[index] = WriteMachine.attempted(
@@ -104,7 +106,7 @@ extension WriteJudge {
         {
         case .admitted(_, .written): return verdict
         case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
-        case .stopped(let stop): return stoppedVerdict(stop)
+        case .stopped(let stop): return try stoppedVerdict(stop)
         }
     }
 

@@ -77,17 +77,18 @@ extension WriteJudge {
             change, under: policies)
         request.grant = ActiveGrant(task: name, status: grant)
         request.grant?.ownSecrets = try await ownSecrets(namedBy: change, under: grant, in: write.namespace)
-        if let reason = Gate.reason(againstGrantOf: request, in: gateContext(for: request)) {
+        let input: GateInput = try pipeline.ledgers.evaluate(request, at: context.now())
+        if let reason = input.reasonAgainstGrant {
             return .outside(grant.isRunning(at: now) ? "Your grant \(name) does not cover this write: \(reason)." : nil)
         }
         request = try await admission.confirmingEnds(of: request)
-        var verdict: WriteVerdict = try await admit(request, of: write)
+        var verdict: WriteVerdict = try await admit(request, of: write, after: input).verdict
         if verdict.exceedsGrant {
             // A workload may have finished since it was last read.
             try await WorkloadLeaseReconciler(pipeline: pipeline).follow(in: write.namespace, grants: [task]) {
                 $0.grant == grant.id
             }
-            verdict = try await admit(request, of: write)
+            verdict = try await admit(request, of: write).verdict
         }
         guard verdict.outcome != .approvalNeeded else {
             return .outside("The approvers of your grant \(name) have not met this rule in advance.")

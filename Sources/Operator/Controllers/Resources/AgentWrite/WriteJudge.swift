@@ -8,6 +8,9 @@ import Planning
 /// Evaluates a write that an agent sends to the API server, using the pipeline that admits tasks. See
 /// `docs/decisions/0045`.
 struct WriteJudge: Sendable {
+    /// How long a write waits for a list. The first pod or policy that needs a kind starts one, which is usually short.
+    private static let listPatience: Duration = .seconds(2)
+
     let pipeline: AdmissionPipeline
     let log: WriteLog
     let clock: any Clock<Duration>
@@ -126,9 +129,15 @@ struct WriteJudge: Sendable {
 
     /// Caches lag for a moment behind the writes of other admissions.
     private func retrying(_ decide: () async throws -> Judgement) async throws -> Judgement {
+        var patience: Duration = Self.listPatience
         for attempt in 0..<8 {
             do {
                 return try await decide()
+            } catch let reason as NotReady where reason.isBeingListed && patience > .zero {
+                while patience > .zero, context.cluster.workloads.unread.contains(where: \.isBeingListed) {
+                    try await clock.sleep(for: .milliseconds(20))
+                    patience -= .milliseconds(20)
+                }
             } catch  where Self.passesSoon(error) {
                 if attempt > 1 { try await clock.sleep(for: .milliseconds(25 << (attempt - 2))) }
             }
@@ -166,16 +175,15 @@ struct WriteJudge: Sendable {
         case .outside(let reason): gap = reason
         }
         request = try await admission.confirmingEnds(of: request)
-        // Evaluate this before the admission, whose reservation would otherwise count against the write itself.
-        let enforced = isAudited ? enforcedVerdict(on: request, of: write) : nil
-        var verdict = try await admit(request, of: write)
-        if verdict.outcome == .allowed, var enforced {
+        var (verdict, input) = try await admit(request, of: write)
+        if isAudited, verdict.outcome == .allowed, let input {
+            var enforced: WriteVerdict = enforcedVerdict(on: input, of: write)
             enforced.isAudited = true
             enforced.hold = verdict.hold
             return enforced
         }
-        if verdict.outcome == .approvalNeeded || verdict.outcome == .denied {
-            verdict.advice += alternatives(to: request, outcome: verdict.outcome) + [gap].compactMap(\.self)
+        if verdict.outcome == .approvalNeeded || verdict.outcome == .denied, let input {
+            verdict.advice += alternatives(to: input, outcome: verdict.outcome) + [gap].compactMap(\.self)
         }
         guard verdict.outcome == .approvalNeeded, !write.review.isDryRun else { return verdict }
         // Helm sends several writes at once, and they must find each other's task.
@@ -223,23 +231,30 @@ struct WriteJudge: Sendable {
             .refusal(ofDeleting: write.write.target, labels: write.request.changes[0].labels)
     }
 
-    func admit(_ change: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict {
+    /// - Parameter earlier: an evaluation of the same write from a moment ago.
+    /// - Returns: the verdict, and what it was computed from.
+    func admit(_ change: ChangeRequest, of write: AgentWrite, after earlier: GateInput? = nil) async throws -> (
+        verdict: WriteVerdict, input: GateInput?
+    ) {
+        let now: Timestamp = earlier?.snapshot.now ?? context.now()
         var plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
         plan.policies = write.policies
         // The API server has generated the name by now.
         if write.write.verb == .create { plan.jobs = [AgentWrite.name: write.review.key.name] }
-        let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)
+        var request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)
+        request.input = earlier
         let outcome: Result<(result: GateResult?, hold: WorkloadList.Hold), AdmissionStop> =
             write.review.isDryRun
-            ? pipeline.preview(request, at: context.now()).map { ($0, WorkloadList.Hold()) }
-            : try await pipeline.hold(request, at: context.now())
+            ? pipeline.preview(request, at: now).map { ($0, WorkloadList.Hold()) }
+            : try await pipeline.hold(request, at: now)
         switch outcome {
         case .success(let (result, hold)):
             var verdict = result.map { WriteVerdict($0, on: change, of: write) } ?? WriteVerdict(.allowed)
             verdict.hold = hold
-            return verdict
-        case .failure(.refused(let result)): return WriteVerdict(result, on: change, of: write)
-        case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
+            return (verdict, result?.input)
+        case .failure(.refused(let result)): return (WriteVerdict(result, on: change, of: write), result.input)
+        case .failure(.undecided(let reason)): throw reason
+        case .failure(let stop): return (WriteVerdict(.undecided, because: stop.message), nil)
         }
     }
 
@@ -248,24 +263,21 @@ struct WriteJudge: Sendable {
         ApprovalEvidence(provenance: pipeline.admission.approvals.provenance(of: write.task, .creator, nil), notes: [])
     }
 
-    func gateContext(for request: ChangeRequest) -> GateContext {
-        pipeline.ledgers.gateContext(for: request, at: context.now())
-    }
-
     /// The verdict if all policies were enforced.
-    private func enforcedVerdict(on request: ChangeRequest, of write: AgentWrite) -> WriteVerdict {
-        var gate = gateContext(for: request)
-        gate = gate.with(gate.policies.enforcingAll)
-        var result = GateResult(
-            request, in: gate, evidence: evidence(of: write), stored: (nil, nil, nil), hidesValues: true)
-        result.explain(request, in: gate)
-        return WriteVerdict(result, on: request, of: write)
+    private func enforcedVerdict(on input: GateInput, of write: AgentWrite) -> WriteVerdict {
+        do throws(NotReady) {
+            var result = GateResult(try input.enforced(), evidence: evidence(of: write), hidesValues: true)
+            result.explain()
+            return WriteVerdict(result, on: input.asked, of: write)
+        } catch {
+            return WriteVerdict(.undecided, because: error.description)
+        }
     }
 
-    private func alternatives(to request: ChangeRequest, outcome: WriteOutcome) -> [String] {
-        let (allowed, approvable) = Gate.largestScale(of: request, in: gateContext(for: request))
+    private func alternatives(to input: GateInput, outcome: WriteOutcome) -> [String] {
+        let (allowed, approvable) = Gate.largestScale(of: input, isDenied: outcome == .denied)
         var sizes = allowed.map { ["up to \($0) replicas without approval"] } ?? []
-        if outcome == .denied, let approvable, approvable != allowed {
+        if let approvable, approvable != allowed {
             sizes.append("up to \(approvable) replicas with approval")
         }
         guard sizes.isEmpty else { return ["What would be allowed: \(sizes.joined(separator: ", or "))."] }

@@ -40,37 +40,14 @@ struct PolicyReconciler: Reconciler {
         status.matchedNamespaces = matched
         status.matchedAgents = context.cluster.matchedAgents(compiled)
         let prices = context.cluster.prices(at: now)
-        let commitments: Commitments = context.cluster.commitments()
-        let totals = compiled.totals(in: commitments, prices: prices, among: context.cluster.policySetNow)
-        status.matchedPools = totals?.pools
-        status.gpusCommitted = totals?.gpus
-        status.hourlyCommitted = totals?.hourlyAdmitted
         status.denials = denials.merged(into: policy.status.denials, of: policy.metadata.name)
-        let alert = BudgetAlert(policy.spec.budget, committed: totals?.hourlyOfLargestScope ?? totals?.hourlyAdmitted)
-        status.budgetUsed = alert.used
         PolicyConditions.condition(
             of: compiled, matchedNamespaces: matched, currency: prices.currency,
             signerProblems: context.cluster.signerFilesNow.problems(for: policy.spec),
             idlenessQueryError: queryErrors.message(for: policy)
         )
         .set(in: &status.conditions, generation: generation, at: now)
-        status.conditions.mark(
-            ConditionType.budgetAlert, reason: alert.reason, message: alert.message, generation: generation, at: now)
-        let overruns = totals?.overruns ?? []
-        status.conditions.mark(
-            ConditionType.outOfBounds, reason: ConditionReason.totalExceeded,
-            message: overruns.isEmpty
-                ? nil
-                : overruns.joined(separator: "; ") + "; the admitted nodes keep running, but no more are admitted",
-            generation: generation, at: now)
-        // Otherwise every new policy, and every restart, would report unknown workloads for a moment.
-        if commitments.existing.kindBeingListed == nil {
-            let isSizeUnknown = totals?.unknownWorkloads.isEmpty == false
-            status.conditions.mark(
-                ConditionType.workloadsUnknown,
-                reason: isSizeUnknown ? ConditionReason.sizeUnknown : ConditionReason.kindUndefined,
-                message: totals.flatMap(Self.unknownWorkloads), generation: generation, at: now)
-        }
+        setTotals(of: compiled, policy, in: &status, at: now)
         var unstored = writes.take(of: policy.metadata.name)
         defer { writes.putBack(unstored, for: policy.metadata.name) }
         status.writes = (unstored.map { status.writes?.adding($0) ?? $0 } ?? status.writes)?
@@ -79,6 +56,45 @@ struct PolicyReconciler: Reconciler {
         unstored = nil
         recordEvents(of: policy, status)
         return .done
+    }
+
+    private func setTotals(
+        of compiled: CompiledPolicy, _ policy: GuardPolicy, in status: inout GuardPolicyStatus, at now: Timestamp
+    ) {
+        let generation: Int = policy.metadata.generation
+        let snapshot: Snapshot = context.cluster.lastKnownSnapshot(at: now)
+        let totals: CommittedTotals
+        do throws(NotReady) { totals = try compiled.totals(in: snapshot) } catch {
+            status.matchedPools = compiled.totals(in: snapshot.withoutWorkloads.commitments)?.pools
+            // Otherwise every new policy, and every restart, would report unknown workloads for a moment.
+            if error.isBeingListed { return }
+            status.gpusCommitted = nil
+            status.hourlyCommitted = nil
+            status.budgetUsed = nil
+            status.conditions.mark(
+                ConditionType.workloadsUnknown, reason: ConditionReason.sizeUnknown,
+                message: snapshot.policies.limitsPods(by: compiled) ? "\(error); increases are held until then" : nil,
+                generation: generation, at: now)
+            return
+        }
+        status.matchedPools = totals.pools
+        status.gpusCommitted = totals.gpus
+        status.hourlyCommitted = totals.hourlyAdmitted
+        let alert = BudgetAlert(policy.spec.budget, committed: totals.hourlyOfLargestScope ?? totals.hourlyAdmitted)
+        status.budgetUsed = alert.used
+        status.conditions.mark(
+            ConditionType.budgetAlert, reason: alert.reason, message: alert.message, generation: generation, at: now)
+        let overruns = totals.overruns
+        status.conditions.mark(
+            ConditionType.outOfBounds, reason: ConditionReason.totalExceeded,
+            message: overruns.isEmpty
+                ? nil
+                : overruns.joined(separator: "; ") + "; the admitted nodes keep running, but no more are admitted",
+            generation: generation, at: now)
+        status.conditions.mark(
+            ConditionType.workloadsUnknown,
+            reason: totals.unknownWorkloads.isEmpty ? ConditionReason.kindUndefined : ConditionReason.sizeUnknown,
+            message: Self.unknownWorkloads(in: totals), generation: generation, at: now)
     }
 
     /// Nil if the limits count every workload.

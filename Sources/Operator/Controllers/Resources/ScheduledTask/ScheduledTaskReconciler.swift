@@ -124,7 +124,7 @@ struct ScheduledTaskReconciler: Reconciler {
     }
 
     private func denials(of object: ScheduledTask, askedBy provenance: Provenance, at now: Timestamp) -> [String] {
-        guard context.cluster.notReadyReason() == nil else { return [] }
+        guard let rules = context.cluster.currentRules(at: now) else { return [] }
         var task = task(named: object.metadata.name, of: object)
         task.metadata.labels = object.spec.taskTemplate.metadata.labels
         let namespace = object.metadata.namespace
@@ -135,9 +135,7 @@ struct ScheduledTaskReconciler: Reconciler {
             pools: task.spec.changes.compactMap {
                 context.cluster.pools.store[ObjectKey(namespace: namespace, name: $0.target.name)]?.value
             })
-        // These rules have no budgets, so what was spent does not matter.
-        return prospect.denials(
-            in: admission.lock.assumed.gateContext(for: object.metadata.uid, spend: .nothingSpent, at: now))
+        return prospect.denials(in: rules)
     }
 
     /// Who is responsible for the tasks has to be as certain as for tasks that people create.

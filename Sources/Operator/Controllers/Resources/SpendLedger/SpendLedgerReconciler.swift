@@ -22,26 +22,22 @@ struct SpendLedgerReconciler: Reconciler {
     var ungoverned: @Sendable () -> UngovernedNodes? = { nil }
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
-        let namespace = LedgerOwner.namespace(ofWorkloads: key)
-        if namespace != nil || key == LedgerOwner.clusterKey, context.cluster.notReadyReason() == nil {
-            do {
-                try await ledgers.followWorkloads(in: namespace)
-            } catch let error as ControllerError where error.isOutdatedRead {
-                return .requeue
-            }
-        }
-        if namespace != nil { return .done }
-        let outcome = try await countLedgers(of: key)
-        // Reopen unbound pools under the cluster key, because a deleted policy is no longer reconciled. Do this even if
-        // the cluster has no ledger.
-        guard key == LedgerOwner.clusterKey else { return outcome }
-        guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         do {
+            let namespace = LedgerOwner.namespace(ofWorkloads: key)
+            if namespace != nil || key == LedgerOwner.clusterKey { try await ledgers.followWorkloads(in: namespace) }
+            if namespace != nil { return .done }
+            let outcome = try await countLedgers(of: key)
+            // Reopen unbound pools under the cluster key, because a deleted policy is no longer reconciled. Do this even if
+            // the cluster has no ledger.
+            guard key == LedgerOwner.clusterKey else { return outcome }
+            try context.cluster.requireOwnKinds()
             try await poolClosings.openUnbound()
+            return outcome.atLatest(after: Self.interval)
         } catch let error as ControllerError where error.isOutdatedRead {
             return .requeue
+        } catch is NotReady {
+            return .outdatedCache
         }
-        return outcome.atLatest(after: Self.interval)
     }
 
     private var poolClosings: PoolClosings { PoolClosings(context: context, admission: admission) }
@@ -51,10 +47,6 @@ struct SpendLedgerReconciler: Reconciler {
             metrics.forget(key.name)
             return .waitForChange
         }
-        // Do not count from caches that are behind. The next count includes this time.
-        guard context.cluster.notReadyReason() == nil, context.cluster.workloads.hasReadAll else {
-            return .after(.seconds(5))
-        }
         let time = context.now()
         // Count only up to the first admission that the cache lacks, because what has run since then is not known yet.
         let known = min(time, ledgers.lock.assumed.firstMissingPool ?? time)
@@ -62,19 +54,23 @@ struct SpendLedgerReconciler: Reconciler {
         guard let identity = owner.identity(at: now), let start = identity.spec.start, let end = identity.spec.end
         else { return .waitForChange }
         do {
+            let snapshot: Snapshot = try context.cluster.snapshot(at: time).at(now)
             // Finish earlier months first: no other ledger counts them.
-            for ledger in unfinished(of: owner, before: start) { try await count(ledger, for: owner, at: now) }
+            for ledger in unfinished(of: owner, before: start) { try await count(ledger, for: owner, in: snapshot) }
             let found = try await context.cluster.ledgerCache.ensure(identity, through: context.client(of: self))
             guard case .ledger(let ledger) = found else {
                 if case .unreadable(let message) = found { throw ControllerError.blocked(message) }
                 return .requeue
             }
-            try await count(ledger, for: owner, at: now)
+            try await count(ledger, for: owner, in: snapshot)
             if end - now <= Self.lead, let next = owner.identity(at: end) {
                 _ = try await context.cluster.ledgerCache.ensure(next, through: context.client(of: self))
             }
         } catch let error as ControllerError where error.isOutdatedRead {
             return .requeue
+        } catch is NotReady {
+            // The next count includes this time.
+            return .outdatedCache
         }
         return known < time ? .requeue : .after(min(Self.interval, max(end - now, .seconds(1))))
     }
@@ -101,15 +97,16 @@ struct SpendLedgerReconciler: Reconciler {
     }
 
     /// Updates one ledger in one write, which fails if another process has written it meanwhile.
-    private func count(_ ledger: SpendLedger, for owner: LedgerOwner, at now: Timestamp) async throws {
+    private func count(_ ledger: SpendLedger, for owner: LedgerOwner, in snapshot: Snapshot) async throws {
+        let now: Timestamp = snapshot.now
         guard let zone = owner.zone else { return }
         let counted = withEarlierAccounts(ledger, for: owner)
         var update = LedgerUpdate(counted, owner: owner, zone: zone, now: now)
         update.status.podsSince = ledger.status.podsSince ?? ledger.status.through ?? ledger.spec.start
+        let pods: PodUsage = try ledgers.podUsage(for: owner, since: counted, in: snapshot)
         do throws(UnknownUsage) {
-            let pods = ledgers.podUsage(for: owner, since: counted, at: now)
             update.count(
-                try ledgers.usage(for: owner, since: counted, to: now, pods: pods)
+                try ledgers.usage(for: owner, since: counted, to: now) + pods.usage
                     + ledgers.expectedUsage(for: owner, until: ledger.spec.end ?? now, from: now))
             let isOver = ledger.isOver(at: now)
             update.status.running = isOver ? [] : pods.running
@@ -130,7 +127,9 @@ struct SpendLedgerReconciler: Reconciler {
             else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
             update.setReservations(try await ledgers.releaseStale(newest.status.reservations, at: now))
             // Decide under the lock, so that each admission is either included in this decision or sees its result.
-            if let policy { update.decideClosings(of: policy, in: ledgers.lock.assumed.gateContext(for: "", at: now)) }
+            if let policy {
+                update.decideClosings(of: policy, in: try ledgers.lock.assumed.snapshot(at: now).withoutWorkloads)
+            }
             guard update.isWorthWriting(over: newest.status) else { return update }
             guard
                 try await context.cluster.ledgerCache.write(

@@ -31,8 +31,7 @@ struct WorkloadEnder: Sendable {
         guard let live else { return nil }
         let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
             TargetChange(unchanged: live))
-        return Gate.size(
-            of: request(for: change), in: pipeline.admission.lock.assumed.gateContext(for: "", at: context.now()))
+        return try context.cluster.snapshot(at: context.now()).evaluate(request(for: change)).leasedSize
     }
 
     /// - Returns: the lease afterward.

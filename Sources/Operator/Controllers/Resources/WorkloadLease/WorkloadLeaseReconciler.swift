@@ -35,8 +35,8 @@ struct WorkloadLeaseReconciler: Reconciler {
             memory.readings.withLock { $0[namespace] = nil }
             return .done
         }
-        guard context.cluster.notReadyReason() == nil else { return .after(.seconds(5)) }
         do {
+            try context.cluster.requireOwnKinds()
             let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock {
                 try await measureGrants(in: namespace)
             }
@@ -58,6 +58,8 @@ struct WorkloadLeaseReconciler: Reconciler {
             return .after(delay(in: namespace, grants: grants, at: context.now()))
         } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
             return error.isOutdatedRead ? .requeue : .outdatedPolicies
+        } catch is NotReady {
+            return .outdatedCache
         }
     }
 
@@ -78,12 +80,7 @@ struct WorkloadLeaseReconciler: Reconciler {
             guard let earlier = task.status.grant, earlier.endedAt == nil else { continue }
             let now: Timestamp = context.now()
             let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.grant == earlier.id }
-            // This comes first, so that the snapshot has every pod since that time.
-            let watchedSince: Timestamp? = context.cluster.workloads.podsWatchedSince
-            let gate: GateContext = pipeline.admission.lock.assumed.gateContext(for: "", at: now)
-            var meter = GrantMeter(
-                earlier, in: namespace, leases: leases,
-                watchedSince: gate.commitments.existing.kindBeingListed == nil ? watchedSince : nil, gate)
+            var meter = GrantMeter(earlier, in: namespace, leases: leases, try context.cluster.snapshot(at: now))
             let revocation = pipeline.admission.approvals.revocation(of: task)
             meter.decide(isRevoked: revocation.isRevoked, by: revocation.by, leases: leases, at: now)
             guard meter.isWorthWriting(over: earlier) else { continue }

@@ -85,7 +85,8 @@ public struct APIClientInformers: InformerFactory {
             limits.decodedObjects = max(limits.decodedObjects, Self.decodedOfKindsReadInTurn)
         }
         return Informer(
-            name: kind.plural, source: source, indexes: indexes, limits: limits, clock: clock, logger: logger,
+            name: kind.plural, source: kind == .node ? NodesWithoutImages(nodes: source) : source, indexes: indexes,
+            limits: limits, clock: clock, logger: logger,
             decode: decode)
     }
 }
@@ -110,5 +111,37 @@ private struct FollowingSource: ObjectSource {
             source.content = .metadata
             return source
         }
+    }
+}
+
+/// The images in a Node's status are more than half of its size, and nothing reads them.
+private struct NodesWithoutImages: ObjectSource {
+    typealias Events = AsyncMapSequence<APIObjectEvents, ObjectEvent>
+
+    let nodes: APIObjectSource
+
+    func page(after continueToken: String?) async throws -> ObjectPage {
+        var page: ObjectPage = try await nodes.page(after: continueToken)
+        page.items = page.items.map(Self.trimmed)
+        return page
+    }
+
+    func events(since resourceVersion: String) async throws -> Events {
+        Self.trimmed(try await nodes.events(since: resourceVersion))
+    }
+
+    func initialEvents() async throws -> Events { Self.trimmed(try await nodes.initialEvents()) }
+
+    var metadataSource: (any ObjectSource)? { nodes.metadataSource }
+
+    private static func trimmed(_ events: APIObjectEvents) -> Events {
+        events.map { event in if case .applied(let node) = event { .applied(trimmed(node)) } else { event } }
+    }
+
+    private static func trimmed(_ node: PackedJSON) -> PackedJSON {
+        guard node["status"]?["images"] != nil else { return node }
+        var value: JSONValue = node.value
+        value["status"]?["images"] = nil
+        return PackedJSON(value)
     }
 }

@@ -40,7 +40,7 @@ final class ClusterCache: Sendable {
     private let priceListeners = Mutex<[@Sendable () -> Void]>([])
     private let signerFiles: Mutex<SignerFiles>
     private let openLedgers = Mutex(OpenLedgers())
-    /// The PriceBooks, pools and workload ledger that cannot be decoded, which makes costs unknown. Unreadable policies
+    /// The PriceBooks and pools that cannot be decoded, which makes costs unknown. Unreadable policies
     /// are not listed, because they deny changes on their own.
     private let unreadable = Mutex<[String: DecodingFailure]>([:])
     private let taskVersion = Mutex<UInt64>(0)
@@ -48,6 +48,7 @@ final class ClusterCache: Sendable {
     let committed: CommittedPools
     let requests: TaskRequests
     let ledgerCache: LedgerAssumeCache
+    let workloadLedger: WorkloadLedger
     let workloads: WorkloadCache = WorkloadCache()
     private let namespaceCoverage = PolicyCoverage()
     private let agentCoverage = PolicyCoverage()
@@ -78,6 +79,7 @@ final class ClusterCache: Sendable {
         }
         registered = registry.caches
         ledgerCache = LedgerAssumeCache(ledgers)
+        workloadLedger = WorkloadLedger(ledgerCache)
         committed = CommittedPools(tasks: tasks, pools: pools, namespaces: namespaces)
         requests = TaskRequests(tasks)
         derive()
@@ -176,8 +178,7 @@ final class ClusterCache: Sendable {
         }
         ledgers.onChange { [self] change in
             guard change.key.name != SpendLedger.workloadsName else {
-                workloads.expect(kindsOf: countedWorkloads)
-                return recordUnreadable(change, of: SpendLedger.kind)
+                return workloads.expect(kindsOf: countedWorkloads)
             }
             openLedgers.withLock { $0.record(change) }
         }
@@ -254,7 +255,10 @@ final class ClusterCache: Sendable {
 
     /// Names an object that cannot be read, and its invalid field; nil if there is none.
     var unreadableMessage: String? {
-        unreadable.withLock { $0.min { $0.key < $1.key } }.map {
+        if workloadLedger.current == nil, case .unreadable(let message) = ledgerCache[SpendLedger.workloadsName] {
+            return "\(message); nothing is admitted until it is fixed"
+        }
+        return unreadable.withLock { $0.min { $0.key < $1.key } }.map {
             "\($0.key) cannot be read (\($0.value)); nothing is admitted until it is fixed"
         }
     }

@@ -98,20 +98,10 @@ final class LedgerAssumeCache: Sendable {
     func write(
         _ status: SpendLedgerStatus, of ledger: SpendLedger, through access: any ClusterClient
     ) async throws -> SpendLedger? {
-        // A ledger has an account for each pool, and a reservation changes none of them: do not compare or decode them.
-        let keepsAccounts = ledger.status.accounts == status.accounts
-        var (before, after) = (ledger.status, status)
-        if keepsAccounts { (before.accounts, after.accounts) = ([], []) }
-        guard let change = JSONMergePatch.difference(from: before.json, to: after.json) else {
-            throw TerminalError(ControllerError.statusCannotBeWritten)
-        }
-        if change.objectValue?.isEmpty == true { return ledger }
-        let patch: JSONValue = [
-            "metadata": ["resourceVersion": .string(ledger.metadata.resourceVersion)], "status": change,
-        ]
+        guard status != ledger.status else { return ledger }
         confirmed.withLock { $0[ledger.key] = nil }
         do {
-            let answer = try await access.mergeStatus(ResourceReference(kind: SpendLedger.kind, key: ledger.key), patch)
+            let answer = try await send(status, of: ledger, through: access)
             var next = ledger
             next.metadata = try ObjectMeta(json: answer["metadata"] ?? [:])
             next.status = status
@@ -122,6 +112,31 @@ final class LedgerAssumeCache: Sendable {
             written.withLock { $0[ledger.key] = nil }
             return nil
         }
+    }
+
+    /// - Returns: the ledger with at least its metadata.
+    private func send(_ status: SpendLedgerStatus, of ledger: SpendLedger, through access: any ClusterClient)
+        async throws -> JSONValue
+    {
+        let reference = ResourceReference(kind: SpendLedger.kind, key: ledger.key)
+        let version: JSONValue = .string(ledger.metadata.resourceVersion)
+        if let operations = status.listPatch(from: ledger.status) {
+            let condition: JSONValue = ["op": "replace", "path": "/metadata/resourceVersion", "value": version]
+            do {
+                return try await access.patchStatus(reference, operations: [condition] + operations)
+            } catch let answer as Status where [415, 422].contains(answer.code) {
+                // The client has no JSON patches, or an index does not fit. The merge patch tells whether that is a conflict.
+            }
+        }
+        // A ledger has an account for each pool, and a reservation changes none of them: do not compare or decode them.
+        let keepsAccounts = ledger.status.accounts == status.accounts
+        var (before, after) = (ledger.status, status)
+        if keepsAccounts { (before.accounts, after.accounts) = ([], []) }
+        guard let change = JSONMergePatch.difference(from: before.json, to: after.json) else {
+            throw TerminalError(ControllerError.statusCannotBeWritten)
+        }
+        if change.objectValue?.isEmpty == true { return ["metadata": ledger.metadata.json] }
+        return try await access.mergeStatus(reference, ["metadata": ["resourceVersion": version], "status": change])
     }
 
     /// Whether this process wrote this version with its last try, so that its next write is all but certain to succeed.

@@ -3,20 +3,17 @@ import InterlockAPI
 
 /// A kind that `WorkloadWatcher` follows, with everything that the records of its objects depend on.
 struct WatchedKind: Sendable, Hashable {
-    enum Role: Sendable, Hashable {
-        case pods, nodes, nodePools, queues, autoscalers
-        /// Their definitions estimate the pods that are still to come.
-        case workloads
-        /// They only link pods to their top owners.
-        case owners
-    }
-
     static let nodePool: TargetKind = TargetKind(group: "karpenter.sh", name: "NodePool")
     /// Users write owner references, and each kind among them takes a watch.
     private static let mostOwnerKinds: Int = 32
+    private static let linkingKinds: Set<String> = [
+        "ReplicaSet.apps", "Deployment.apps", "StatefulSet.apps", "Job.batch", "RayCluster.ray.io",
+        "JobSet.jobset.x-k8s.io", "LeaderWorkerSet.leaderworkerset.x-k8s.io", "Revision.serving.knative.dev",
+        "Configuration.serving.knative.dev", "Service.serving.knative.dev",
+    ]
 
     let kind: TargetKind
-    let role: Role
+    let role: WorkloadRole
     /// The versions to try, in order.
     let apiVersions: [String]
     private var definition: WorkloadKind?
@@ -24,9 +21,15 @@ struct WatchedKind: Sendable, Hashable {
     /// The labels that policies select by.
     private(set) var labels: Set<String> = []
 
-    /// Whether a verdict could be too generous without its objects. Without any of the others, a total can only be too
-    /// high, or is as uncertain as it was before they were known.
-    var isRequired: Bool { [.pods, .workloads].contains(role) || kind == .horizontalPodAutoscaler }
+    /// Whether its objects stand between pods and their workloads, which would otherwise count twice. The controller's
+    /// role covers these kinds.
+    var linksPods: Bool { Self.linkingKinds.contains("\(kind.name).\(kind.group)") }
+
+    /// Whether totals are right even if the controller may not read it. Pods can name any kind as their owner, which then
+    /// counts as a top owner. Other autoscalers, such as KEDA's, act through a HorizontalPodAutoscaler.
+    var mayBeForbidden: Bool {
+        (role == .owners && !linksPods) || (role == .autoscalers && kind != .horizontalPodAutoscaler)
+    }
 
     /// The kinds that the policies need, and those that are needed in every cluster.
     static func all(of policies: PolicySet) -> [TargetKind: WatchedKind] {

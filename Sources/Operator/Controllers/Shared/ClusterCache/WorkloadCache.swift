@@ -12,12 +12,13 @@ final class WorkloadCache: Sendable {
         var ofPolicies: [TargetKind: WatchedKind] = WatchedKind.all(of: PolicySet([]))
         var raised: Set<TargetKind> = []
         var wanted: [TargetKind: WatchedKind] = WatchedKind.all(of: PolicySet([]))
-        /// For each kind whose first listing has finished or failed: why its objects cannot be read, by namespace.
-        var problems: [WatchedKind: [String: String]] = [:]
-        var podsWatchedSince: Timestamp?
+        /// With the time at which the kind was last complete. A kind without an entry is about to be listed.
+        var kinds: [WatchedKind: (state: KindState, since: Timestamp)] = [:]
+        var acceptsGaps: Bool = false
+        var lastProgress: ContinuousClock.Instant = .now
+        var hasLoaded: Bool = false
         /// The number of reasons for watching further kinds when `wanted` was computed.
         var demands: Int = 0
-        var hasReadAll: Bool = false
         /// Whether the listeners were told of a change that nobody has read yet.
         var isAnnounced: Bool = false
 
@@ -26,18 +27,12 @@ final class WorkloadCache: Sendable {
             wanted = ofPolicies
             WatchedKind.add(to: &wanted, raised: raised, of: workloads, policies)
             demands = workloads.demands
-            hasReadAll = wanted.values.allSatisfy { problems[$0] != nil }
             let unread = wanted.values.sorted { $0.kind.rawValue < $1.kind.rawValue }.flatMap { watched in
-                let known = problems[watched].map { watched.isRequired ? $0 : [:] }
-                return (known ?? ["": "they have not been read yet"]).sorted { $0.key < $1.key }.map {
-                    UnreadWorkloads(
-                        watched.kind, in: $0.key, because: $0.value,
-                        isNeededByAll: ![.workloads, .autoscalers].contains(watched.role), isBeingListed: known == nil)
-                }
+                (kinds[watched]?.state ?? .pending(.listing)).unread(of: watched, since: kinds[watched]?.since)
             }
-            workloads.set(unread)
+            workloads.set(acceptsGaps ? [] : unread)
             var queues = workloads.queues
-            queues.isKnown = Queues.kinds.allSatisfy { wanted[$0].flatMap { problems[$0] }?.isEmpty == true }
+            queues.isKnown = Queues.kinds.allSatisfy { wanted[$0].flatMap { kinds[$0] }?.state.isComplete == true }
             workloads.set(queues)
         }
     }
@@ -72,7 +67,7 @@ final class WorkloadCache: Sendable {
         listeners.withLock { $0.wanted.append(listener) }
     }
 
-    /// Calls `listener` when `hasReadAll` becomes true.
+    /// Calls `listener` when a list has ended, so that decisions which waited for it can go on.
     func onListed(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.listed.append(listener) } }
 
     // MARK: Reading
@@ -86,9 +81,18 @@ final class WorkloadCache: Sendable {
 
     var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
-    /// Whether the first list of every kind has finished or failed. Code that already has a snapshot must ask
-    /// `WorkloadInventory.kindBeingListed` instead.
-    var hasReadAll: Bool { state.withLock { $0.hasReadAll } }
+    /// For reports on the controller's health. A decision must ask its snapshot, because this keeps changing.
+    var unread: [UnreadWorkloads] { state.withLock { $0.workloads.unread } }
+
+    /// Whether the first lists are under way and make progress. One that hangs must not keep the process from becoming
+    /// ready, because most decisions do not need it.
+    var isLoading: Bool {
+        state.withLock { state in
+            if !state.workloads.unread.contains(where: \.isBeingListed) { state.hasLoaded = true }
+            if !state.kinds.isEmpty, .now - state.lastProgress > .seconds(5) { state.hasLoaded = true }
+            return !state.hasLoaded
+        }
+    }
 
     func hasPod(_ key: ObjectKey) -> Bool { state.withLock { $0.workloads.hasPod(key) } }
 
@@ -102,9 +106,6 @@ final class WorkloadCache: Sendable {
         case .pods, .autoscalers, .workloads, .owners: workloads.keys(of: watched.kind)
         }
     }
-
-    /// The time from which every pod was seen; nil while some cannot be read.
-    var podsWatchedSince: Timestamp? { state.withLock { $0.podsWatchedSince } }
 
     // MARK: Writing
 
@@ -124,18 +125,24 @@ final class WorkloadCache: Sendable {
         reconfigure { $0.raised.formUnion(kinds) }
     }
 
-    /// Records the result of a listing.
-    ///
-    /// - Parameter problems: why objects cannot be read, by namespace, where an empty name stands for all; nil if the
-    ///   kind is no longer watched.
-    func report(_ problems: [String: String]?, of watched: WatchedKind, at now: Timestamp) {
-        guard state.withLock({ $0.problems[watched] }) != problems else { return }
+    /// - Parameter new: nil if the kind is no longer watched.
+    func report(_ new: KindState?, of watched: WatchedKind, at now: Timestamp) {
+        guard state.withLock({ $0.kinds[watched]?.state }) != new else { return }
         reconfigure { state in
-            state.problems[watched] = problems
-            guard watched.role == .pods, let problems else { return }
-            state.podsWatchedSince = problems.isEmpty ? state.podsWatchedSince ?? now : nil
+            let since: Timestamp = state.kinds[watched].flatMap { $0.state.isComplete ? nil : $0.since } ?? now
+            state.kinds[watched] = new.map { ($0, since) }
+            // Records outlast a later gap, and then say for each pod when it was last seen.
+            if watched.role == .pods, new?.isKnown(in: "") == true, state.workloads.podsWatchedSince == nil {
+                state.workloads.podsWatchedSince = now
+            }
         }
     }
+
+    /// Call it when a list begins, and for each of its pages.
+    func noteProgress() { state.withLock { $0.lastProgress = .now } }
+
+    /// Only for a preview, which admits nothing, and tells its user what it could not read.
+    func acceptGaps() { reconfigure { $0.acceptsGaps = true } }
 
     /// - Parameters:
     ///   - object: the object that has changed.
@@ -166,10 +173,12 @@ final class WorkloadCache: Sendable {
     /// - Parameter change: returns whether the wanted or the unread kinds may have changed.
     private func modify(_ change: (inout State) -> Bool) {
         let result: (isOther: Bool, isListed: Bool)? = state.withLock { state in
-            let (wanted, wasListing) = (state.wanted, !state.hasReadAll)
+            let (wanted, unread) = (state.wanted, state.workloads.unread)
             guard change(&state) else { return nil }
             state.refresh()
-            return (state.wanted != wanted, wasListing && state.hasReadAll)
+            return (
+                state.wanted != wanted, !Set(unread.filter { $0.since != nil }).isSubset(of: state.workloads.unread)
+            )
         }
         guard let result else { return }
         let all = listeners.withLock { $0 }

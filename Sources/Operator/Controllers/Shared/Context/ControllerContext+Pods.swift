@@ -5,7 +5,7 @@ import KubeCore
 import KubeRuntime
 import Providers
 
-/// Reads what runs on the nodes of pools. Pods are not watched, because a cluster has many and few pools remove nodes.
+/// Reads what runs on the nodes of pools. The cache of pods has only what their cost depends on, so this asks the API server.
 extension ControllerContext {
     func pods(onNodes nodes: Set<String>, at now: Timestamp) async throws -> [String: NodePods] {
         var found: [String: NodePods] = [:]

@@ -65,7 +65,7 @@ package struct WorkloadManifest {
                 ]
                 let object = (known.object(change.target) ?? new).applying(["spec": .object(change.spec ?? [:])])
                 return ([change.target] + [kinds.scaling(by: object)?.target].compactMap(\.self))
-                    .map { "\($0.kind.rawValue) \(subject.key.namespace)/\($0.name)" }
+                    .map { title(of: $0, in: subject.key.namespace) }
             }
         }
     }

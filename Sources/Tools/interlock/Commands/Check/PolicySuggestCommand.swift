@@ -68,9 +68,9 @@ struct PolicySuggestCommand: AsyncParsableCommand {
                 client: session.client, requester: .caller(try await session.caller().user),
                 namespace: try await session.namespaceOfController(), within: limit
             ) { previewer in
-                if let problem = previewer.snapshot().problem { throw ClientError(.invalid, problem) }
+                if let problem = try previewer.snapshot().problem { throw ClientError(.invalid, problem) }
                 let scope = PolicySuggester.Scope(namespace: namespace, since: since.time)
-                return previewer.suggestions(for: named, from: whole.records, scope, maximumHourly: ceiling) {
+                return try previewer.suggestions(for: named, from: whole.records, scope, maximumHourly: ceiling) {
                     errors.progress("Evaluating change \($0 + 1) of \($1)…")
                 }
             }

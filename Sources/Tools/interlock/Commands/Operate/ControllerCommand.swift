@@ -14,7 +14,7 @@ struct ControllerCommand: AsyncParsableCommand {
         commandName: "controller",
         abstract: "Run the controller.",
         discussion: """
-            Reconciles AgentTasks, GPUNodePools, AgentConfigs, GuardPolicies and PriceBooks. All state is in the API server, so \
+            Reconciles AgentTasks, GPUNodePools, AgentConfigs, GuardPolicies and PriceBooks. Admissions are stored in the API server, so \
             you can kill and restart the process at any time. SIGTERM and SIGINT stop it gracefully.
 
             Approvals count only while the API server enforces Interlock's admission policies, which prove who \
@@ -156,6 +156,9 @@ struct ControllerCommand: AsyncParsableCommand {
         of controller: InterlockController, _ campaigns: [ControllerElection], to health: HealthServer
     ) {
         for cache in controller.caches { health.readiness.add(cache, staleAfter: .seconds(330)) }
+        health.readiness.add("workloads") {
+            controller.isLoadingWorkloads ? .failing("pods, nodes and workloads are being listed") : .healthy
+        }
         // A process that is not ready can still lead, and admit changes that need no approval.
         health.readiness.add("admission-policies") {
             controller.approvalProblem.map { .failing("approvals do not count: \($0)") } ?? .healthy

@@ -58,7 +58,7 @@ struct AdmissionLockTests {
     }
 
     private func reserved(_ lock: AdmissionLock, _ pool: String, by uid: String = "another") -> Int? {
-        lock.assumed.gateContext(for: uid, at: now).commitments[ObjectKey(namespace: "n", name: pool)]?.reserved?
+        lock.assumed.commitments(for: uid, at: now)[ObjectKey(namespace: "n", name: pool)]?.reserved?
             .desiredReplicas
     }
 
@@ -104,7 +104,7 @@ struct AdmissionLockTests {
             var raised = GPUNodePoolStatus()
             raised.admitted = GPUNodePool.make("a", in: "n") { $0.spec.replicas = 4 }.spec
             lock.assumed.add(.pool(ObjectKey(namespace: "n", name: "a"), uid: "pool-a", version: "7", status: raised))
-            let pools = lock.assumed.gateContext(for: "nobody", at: now).commitments
+            let pools = lock.assumed.commitments(for: "nobody", at: now)
             #expect(pools[ObjectKey(namespace: "n", name: "a")]?.admitted == raised.admitted)
         }
     }
@@ -131,7 +131,7 @@ struct AdmissionLockTests {
                 let lock = AdmissionLock(cluster: cluster)
                 let entry = AssumedAdmissions.Entry.pool(key, uid: "a", version: "7", status: status)
                 lock.assumed.add(entry)
-                let pool = lock.assumed.gateContext(for: "nobody", at: now).commitments[key]
+                let pool = lock.assumed.commitments(for: "nobody", at: now)[key]
                 #expect(pool?.nodesBeneathLeases == lasting)
                 #expect(pool?.activeLeases == status.activeLeases && pool?.admitted == status.admitted)
             }
@@ -140,7 +140,7 @@ struct AdmissionLockTests {
                 let lock = AdmissionLock(cluster: cluster)
                 let entry = AssumedAdmissions.Entry.uncertainPool(key, uid: "a", version: "7", status: status)
                 lock.assumed.add(entry)
-                let pool = lock.assumed.gateContext(for: "nobody", at: now).commitments[key]
+                let pool = lock.assumed.commitments(for: "nobody", at: now)[key]
                 #expect(pool?.admitted?.desiredReplicas == 2 && pool?.activeLeases == status.activeLeases)
                 #expect(pool?.claims.map(\.spec.desiredReplicas) == (lasting == 2 ? [] : [6]))
             }
@@ -171,7 +171,7 @@ struct AdmissionLockTests {
         var nextPool = pool("b", admitted: 4)
         nextPool["metadata"]?["resourceVersion"] = "9"
         let admitted = await sources.change(GPUNodePool.kind, to: nextPool) { [now] in
-            lock.assumed.gateContext(for: "nobody", at: now).commitments[b]?.admitted
+            lock.assumed.commitments(for: "nobody", at: now)[b]?.admitted
         }
         #expect(admitted == .some(.some(raised.admitted)))
     }
@@ -285,5 +285,13 @@ struct AdmissionLockTests {
             #expect(cluster.notReadyReason() == nil)
             #expect(cluster.policySetNow.policies.first?.problems.first?.field == "spec.halt")
         }
+    }
+}
+
+extension AssumedAdmissions {
+    /// The pools of a snapshot. The test fails if there is no snapshot.
+    func commitments(for uid: String, at now: Timestamp) -> Commitments {
+        do { return try snapshot(for: uid, at: now).withoutWorkloads.commitments } catch { Issue.record(error) }
+        return Commitments()
     }
 }

@@ -80,7 +80,7 @@ struct AdmissionScaleTests {
             let base = cluster.committed.commitments().appraisals
             let before = decodes.total
             for index in 0..<50 {
-                let context = lock.assumed.gateContext(for: "applying-\(index)", at: now)
+                let context = try lock.assumed.snapshot(for: "applying-\(index)", at: now).withoutWorkloads
                 #expect(context.commitments.appraisals <= base + 1)
                 #expect(context.commitments[ObjectKey(namespace: "n", name: "pool-\(index)")]?.reserved == nil)
                 let other = ObjectKey(namespace: "n", name: "pool-\(index + 1)")
@@ -113,7 +113,7 @@ struct AdmissionScaleTests {
         lock.assumed.add(.task(task, uid: "planning-1", version: "7", targets: [Self.target(1), Self.target(9_999)]))
         let (base, before) = (cluster.committed.commitments().appraisals, sources.decodes.total)
         for _ in 0..<20 {
-            let context = lock.assumed.gateContext(for: "nobody", at: now)
+            let context = try lock.assumed.snapshot(for: "nobody", at: now).withoutWorkloads
             #expect(context.commitments.appraisals <= base + 2)
             #expect(context.commitments[ObjectKey(namespace: "n", name: "pool-9999")]?.reserved?.replicas == 6)
         }

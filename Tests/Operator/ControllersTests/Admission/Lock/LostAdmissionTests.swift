@@ -61,7 +61,7 @@ struct LostAdmissionTests {
         await #expect(throws: (any Error).self) {
             try await lock.admitting({ .admit((), entry) }, then: { _ in throw error })
         }
-        let commitments = lock.assumed.gateContext(for: uid, at: Timestamp(seconds: 1_000_000)).commitments
+        let commitments = lock.assumed.commitments(for: uid, at: Timestamp(seconds: 1_000_000))
         #expect(commitments[Self.pool]?.admitted == spec(4))
         return commitments[Self.pool]?.claims.map(\.spec.desiredReplicas).max()
     }
@@ -87,7 +87,7 @@ struct LostAdmissionTests {
     }
 
     private func claims(_ lock: AdmissionLock) -> Int? {
-        let commitments = lock.assumed.gateContext(for: "another", at: Timestamp(seconds: 1_000_000)).commitments
+        let commitments = lock.assumed.commitments(for: "another", at: Timestamp(seconds: 1_000_000))
         return commitments[Self.pool]?.claims.map(\.spec.desiredReplicas).max()
     }
 
@@ -142,7 +142,7 @@ struct LostAdmissionTests {
     func smaller() async throws {
         try await withAdmissionLock { lock in
             _ = await reserved(lock, after: ConnectionLost(), of: poolEntry(2))
-            let commitments = lock.assumed.gateContext(for: "another", at: Timestamp(seconds: 1_000_000)).commitments
+            let commitments = lock.assumed.commitments(for: "another", at: Timestamp(seconds: 1_000_000))
             #expect(commitments[Self.pool]?.admitted?.desiredReplicas == 4)
         }
     }

@@ -133,21 +133,26 @@ struct WriteStage: Sendable {
         var answer = WriteAnswer()
         for _ in 0..<12 {
             try await ControllerCaches.catchUp()
-            let request: JSONValue = [
-                "uid": .string("review-\(UInt64.random(in: 0 ... .max))"), "operation": .string(operation),
-                "namespace": .string(namespace), "name": .string(name),
-                "userInfo": ["username": "agent-bot", "groups": ["ai-agents", "system:authenticated"]],
-                "kind": ["kind": .string(kind.kind)],
-                "resource": [
-                    "group": .string(kind.group), "version": .string(kind.version), "resource": .string(kind.plural),
-                ],
-            ]
-            let review = try #require(WriteReview(["request": request.merging(patch: parts)]))
+            let review = try review(operation, about: name, kind, parts)
             answer = await controller.writes.judge(through: nil).answer(review)
             if answer.refusal?.code != 503 { break }
             try await leases.clock.advance(by: .seconds(10))
         }
         return answer
+    }
+
+    func review(_ operation: String, about name: String, _ kind: ResourceKind, _ parts: JSONValue) throws -> WriteReview
+    {
+        let request: JSONValue = [
+            "uid": .string("review-\(UInt64.random(in: 0 ... .max))"), "operation": .string(operation),
+            "namespace": .string(namespace), "name": .string(name),
+            "userInfo": ["username": "agent-bot", "groups": ["ai-agents", "system:authenticated"]],
+            "kind": ["kind": .string(kind.kind)],
+            "resource": [
+                "group": .string(kind.group), "version": .string(kind.version), "resource": .string(kind.plural),
+            ],
+        ]
+        return try #require(WriteReview(["request": request.merging(patch: parts)]))
     }
 
     /// - Returns: whether the API server stored it. It does so only on the version that the webhook saw.

@@ -93,7 +93,8 @@ struct ReconcileRoleTests {
             _ = try await reconciler(services).reconcile(Self.pool)
             let admitted = access.patches.compactMap { $0[path: "status", "admitted", "replicas"] }
             #expect(admitted == [6])
-            let commitments = services.lock.assumed.gateContext(for: "other", at: services.context.now()).commitments
+            let commitments = try services.lock.assumed.snapshot(for: "other", at: services.context.now())
+                .withoutWorkloads.commitments
             #expect(commitments[Self.pool]?.admitted?.desiredReplicas == 6)
         }
     }

@@ -4,39 +4,63 @@ import KubeCore
 import KubeRuntime
 
 extension Ledgers {
-    /// The usage since a ledger was last counted, of all pools, pods and model calls that its owner covers. Throws if some of it is unknown.
-    ///
-    /// - Parameter pods: the result of `podUsage`, if the caller needs it, too.
-    func usage(
-        for owner: LedgerOwner, since ledger: SpendLedger, to now: Timestamp, pods: PodUsage? = nil
-    ) throws(UnknownUsage) -> [PoolUsage] {
-        let start = max(ledger.status.through ?? ledger.spec.start ?? now, ledger.spec.start ?? now)
+    /// The usage since a ledger was last counted, of all pools and model calls that its owner covers. Throws if some of it
+    /// is unknown.
+    func usage(for owner: LedgerOwner, since ledger: SpendLedger, to now: Timestamp) throws(UnknownUsage) -> [PoolUsage]
+    {
+        let start: Timestamp = ledger.countedThrough ?? now
         let end = min(now, ledger.spec.end ?? now)
         guard start <= end else { return [] }
+        var count = UsageCount(
+            self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: try pricing(for: owner))
+        for pool in pools(of: owner) { try count.add(pool) }
+        for deleted in history?.deletedPools ?? [] { try count.add(deleted) }
+        return count.usage + modelUsage(for: owner, from: start, to: end)
+    }
+
+    /// What the pods that a ledger's owner covers have cost since the ledger was counted, and will cost.
+    func podUsage(for owner: LedgerOwner, since ledger: SpendLedger, in snapshot: Snapshot) throws(NotReady) -> PodUsage
+    {
+        try withDeletedNamespaces(snapshot).podUsage(
+            for: ledger.status, of: owner.policy.flatMap { context.cluster.compiledPolicy($0) },
+            since: ledger.countedThrough ?? snapshot.now)
+    }
+
+    private func withDeletedNamespaces(_ snapshot: Snapshot) -> Snapshot {
+        snapshot.withLabels(ofDeletedNamespace: { history?.pastLabels(ofNamespace: $0).last?.labels })
+    }
+
+    private func pricing(for owner: LedgerOwner) throws(UnknownUsage) -> PoolPricing {
         let prices = context.cluster.prices(at: context.now())
         if let known = prices.currency, known != owner.currency {
             throw UnknownUsage(description: "the budget is in \(owner.currency), but the PriceBook is in \(known)")
         }
-        var count = UsageCount(
-            self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: prices)
-        let policy = owner.policy.flatMap { context.cluster.compiledPolicy($0) }
-        // Include namespaces that the budget may have covered under their earlier labels.
-        let pools = context.cluster.pools(inNamespacesOf: policy) { namespace in
+        return PoolPricing(prices: prices, known: knownPrices(in: owner.currency, at: context.now()))
+    }
+
+    /// Including the namespaces that the budget may have covered under their earlier labels.
+    private func pools(of owner: LedgerOwner) -> some Sequence<GPUNodePool> {
+        context.cluster.pools(inNamespacesOf: owner.policy.flatMap { context.cluster.compiledPolicy($0) }) {
+            namespace in
             history?.pastLabels(ofNamespace: namespace).isEmpty == false
         }
-        for pool in pools { try count.add(pool) }
-        for deleted in history?.deletedPools ?? [] {
-            // If the pool was recreated, the new pool already reports the nodes of both. A pool that references an
-            // existing NodePool counts only for its own lifetime, so it is not skipped.
-            if let again = context.cluster.pools.store[deleted.pool.key], ProviderNodes.hasMachines(deleted.pool),
-                ![deleted.pool, again.value].contains(where: { $0?.status.admitted?.isReference == true })
-            {
-                continue
-            }
-            try count.add(deleted)
+    }
+
+    /// The same amounts for each payer as `usage` has for pools, from the running totals.
+    private func poolRates(
+        of policy: CompiledPolicy, _ owner: LedgerOwner, during period: ClosedRange<Timestamp>, in running: RunningSpend
+    ) throws(UnknownUsage) -> SpendRates {
+        let pricing: PoolPricing = try pricing(for: owner)
+        let basis = RunningSpend.Basis(policy: policy, prices: pricing.prices, knownPrices: pricing.known)
+        return try running.rates(on: basis, during: period) {
+            Set(pools(of: owner).map(\.key)).union((history?.deletedPools ?? []).map(\.pool.key))
+        } count: { key, period throws(UnknownUsage) in
+            var count = UsageCount(
+                self, for: owner, isFirst: false, from: period.lowerBound, to: period.upperBound, at: pricing)
+            if let pool = context.cluster.pools.store[key]?.value { try count.add(pool) }
+            for deleted in history?.deletedPools ?? [] where deleted.pool.key == key { try count.add(deleted) }
+            return count.usage
         }
-        return count.usage + modelUsage(for: owner, from: start, to: end)
-            + (pods ?? podUsage(for: owner, since: ledger, at: now)).usage
     }
 
     private func modelUsage(for owner: LedgerOwner, from start: Timestamp, to end: Timestamp) -> [PoolUsage] {
@@ -47,36 +71,38 @@ extension Ledgers {
         } ?? []
     }
 
-    /// The spend to date of all budgets that cover a request's targets: the ledgers plus the usage since they were
+    /// A snapshot with the spend to date of all budgets that cover a request's targets: the ledgers plus the usage since they were
     /// written.
     ///
     /// A ledger that has not been counted for too long is left as it is, and the gate then treats its spend as unknown.
-    func spendBook(for request: ChangeRequest, at now: Timestamp) -> SpendBook {
-        let book = context.cluster.spendBookNow
+    func addingRecentSpend(to snapshot: Snapshot, for request: ChangeRequest) -> Snapshot {
+        let now: Timestamp = snapshot.now
+        let running: RunningSpend = running ?? RunningSpend()
         guard
             request.changes.contains(where: {
                 ($0.kind == .gpuNodePool && $0.operation == .apply)
                     || context.cluster.policySetNow.workloadKinds.mayRunPods($0.kind)
             })
         else {
-            return book
+            return snapshot
         }
         var updated: [SpendLedger] = []
         var unknown: [String: String] = [:]
-        for policy in context.cluster.policySetNow.policies {
+        for policy in snapshot.policies.policies {
             guard let owner = LedgerOwner(policy), let budget = owner.budget, let zone = owner.zone,
                 budget.maxDaily != nil || budget.maxMonthly != nil, covers(policy, request),
                 let identity = owner.identity(at: now),
                 case .ledger(var ledger) = context.cluster.ledgerCache[identity],
                 let through = ledger.status.through, through + SpendBook.freshness >= now
             else { continue }
-            do throws(UnknownUsage) {
-                // Merge the usage across pools: no budget is per pool, and summing a few accounts is faster than
-                // summing thousands.
-                let usage = try usage(for: owner, since: ledger, to: now).map {
-                    PoolUsage(key: ObjectKey(namespace: $0.key.namespace, name: ""), nodes: $0.nodes)
-                }
-                for index in ledger.status.accounts.indices { ledger.status.accounts[index].pool = "" }
+            do {
+                let start: Timestamp = ledger.countedThrough ?? now
+                let pools: SpendRates = try poolRates(of: policy, owner, during: start...max(start, now), in: running)
+                let pods: [PoolUsage] = try withDeletedNamespaces(snapshot).podRates(
+                    for: ledger.status, of: policy, since: start)
+                let usage: [PoolUsage] =
+                    pools.usage + pods + SpendRates(modelUsage(for: owner, from: start, to: now)).usage
+                ledger.status.accounts = running.accountsByPayer(of: ledger, zone: zone, per: budget.division)
                 ledger.status = SpendMeter.advanced(
                     ledger.status, of: ledger.spec, by: usage, to: now, zone: zone, per: budget.division)
                 owner.recordTeams(in: &ledger.status)
@@ -89,14 +115,15 @@ extension Ledgers {
                 if lock.assumed.hasPools { ledger.status.through = through }
                 updated.append(ledger)
             } catch {
-                unknown[policy.name] = error.description
+                unknown[policy.name] = "\(error)"
             }
         }
-        return book.with(updated, unknown: unknown)
+        return snapshot.with(snapshot.spend.with(updated, unknown: unknown))
     }
 
-    func gateContext(for request: ChangeRequest, at now: Timestamp) -> GateContext {
-        lock.assumed.gateContext(for: request.uid, spend: spendBook(for: request, at: now), at: now)
+    /// Plans a request on a new snapshot, with the spend to date.
+    func evaluate(_ request: ChangeRequest, at now: Timestamp) throws(NotReady) -> GateInput {
+        try addingRecentSpend(to: try lock.assumed.snapshot(for: request.uid, at: now), for: request).evaluate(request)
     }
 
     private func covers(_ policy: CompiledPolicy, _ request: ChangeRequest) -> Bool {
@@ -111,4 +138,9 @@ extension Ledgers {
                     namespaceLabels: request.namespaceLabels)
         }
     }
+}
+
+extension SpendLedger {
+    /// Where its next count begins.
+    fileprivate var countedThrough: Timestamp? { [status.through, spec.start].compactMap(\.self).max() }
 }

@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import KubeCore
+import KubeRuntime
 
 /// Collects what the pools of one ledger's owner used between two times.
 struct UsageCount {
@@ -16,14 +17,14 @@ struct UsageCount {
 
     init(
         _ ledgers: Ledgers, for owner: LedgerOwner, isFirst: Bool, from start: Timestamp, to end: Timestamp,
-        at prices: PriceTable
+        at pricing: PoolPricing
     ) {
         self.ledgers = ledgers
         self.owner = owner
         self.isFirst = isFirst
         self.start = start
         self.end = end
-        pricing = PoolPricing(prices: prices, known: ledgers.knownPrices(in: owner.currency, at: ledgers.context.now()))
+        self.pricing = pricing
         machines = ProviderNodes(ledgers: ledgers)
     }
 
@@ -34,26 +35,17 @@ struct UsageCount {
         let spans = ledgers.spans(of: owner, counting: pool, pastStates, from: begin, to: end)
         if spans.isEmpty { return }
         let nodes = try machines.nodes(of: pool)
-        if let nodes, pastStates.isEmpty, spans.count == 1 {
-            return usage.append(try steadyUsage(of: pool, nodes: nodes, during: spans[0]))
-        }
         try add(pool, nodes: nodes, pastStates: pastStates, spans: spans, since: history?.begin(of: pool.key) ?? begin)
     }
 
-    private func steadyUsage(
-        of pool: GPUNodePool, nodes: MachineLifetimes, during span: Range<Timestamp>
-    ) throws(UnknownUsage) -> PoolUsage {
-        let facts = SteadyUsage.Facts(of: pool, machines: nodes, prices: pricing.prices)
-        if let known = ledgers.steady.usage(with: facts, during: span) { return known }
-        let usage = try pricing.usage(
-            of: pool, nodes: nodes.priced(by: pricing), pastStates: [], from: span.lowerBound,
-            to: span.upperBound)
-        // Do not cache assumed prices: they depend on the last known prices, which are not part of `Facts`.
-        if !usage.nodes.contains(where: \.isAssumed) { ledgers.steady.remember(usage, with: facts, during: span) }
-        return usage
-    }
-
     mutating func add(_ deleted: PoolHistory.DeletedPool) throws(UnknownUsage) {
+        // If the pool was recreated, the new pool already reports the nodes of both. A pool that references an
+        // existing NodePool counts only for its own lifetime, so it is not skipped.
+        if let again = ledgers.context.cluster.pools.store[deleted.pool.key], ProviderNodes.hasMachines(deleted.pool),
+            ![deleted.pool, again.value].contains(where: { $0?.status.admitted?.isReference == true })
+        {
+            return
+        }
         let begin = begin(of: deleted.pool)
         let spans = ledgers.spans(
             of: owner, counting: deleted.pool, deleted.pastStates, from: begin, to: min(deleted.at, end))

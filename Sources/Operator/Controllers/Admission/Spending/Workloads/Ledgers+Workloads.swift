@@ -16,16 +16,14 @@ extension Ledgers {
         guard WorkloadList.mayRecord(request, under: context.cluster.policySetNow) else { return nil }
         // Another task may have been admitted after the plan was made.
         if let other = task(raising: request) { throw ControllerError.outdatedRead(other.workload) }
-        guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return nil }
-        return ledger
+        return context.cluster.workloadLedger.current
     }
 
     /// Creates the ledger when its first entry is needed, and then throws so that the decision is repeated: another
     /// process may already have added entries.
-    func createWorkloadLedger(ifNeededBy request: ChangeRequest, isApproved: Bool, at now: Timestamp) async throws {
-        guard WorkloadList.mayRecord(request, under: context.cluster.policySetNow) else { return }
+    func createWorkloadLedger(ifNeededBy input: GateInput, isApproved: Bool) async throws {
         var list = WorkloadList([])
-        list.admit(request, isApproved: isApproved, jobs: [:], in: lock.assumed.gateContext(for: request.uid, at: now))
+        list.admit(input, isApproved: isApproved, jobs: [:])
         guard list != WorkloadList([]) else { return }
         try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
         throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
@@ -34,52 +32,47 @@ extension Ledgers {
     /// Under the same lock, before the status that admits. Throws if the ledger has changed since it was read.
     ///
     /// - Parameter jobs: the names of the Jobs, by their changes.
-    func count(
-        _ request: ChangeRequest, isApproved: Bool, jobs: [String: String], in ledger: SpendLedger, at now: Timestamp
-    ) async throws -> WorkloadList.Hold {
+    /// - Returns: what the request holds, and the write that it has to wait for.
+    func count(_ input: GateInput, isApproved: Bool, jobs: [String: String], in ledger: SpendLedger) throws
+        -> (WorkloadList.Hold, WorkloadLedger.Receipt?)
+    {
         var list = WorkloadList(ledger.status)
-        let hold = list.admit(
-            request, isApproved: isApproved, jobs: jobs, in: lock.assumed.gateContext(for: request.uid, at: now))
+        let hold: WorkloadList.Hold = list.admit(input, isApproved: isApproved, jobs: jobs)
+        let receipt: WorkloadLedger.Receipt? = try write(list, to: ledger)
         // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
         // could hide a workload. One that is listed is watched anyway. See `docs/decisions/0045`.
-        guard request.isWriteWithoutTask, !hold.addsWorkload, list.leases == ledger.status.leases,
-            context.cluster.ledgerCache.isOwn(ledger)
-        else {
-            try await write(list, to: ledger)
-            return hold
-        }
-        lock.finishLater { [list] in
-            do {
-                try await write(list, to: ledger)
-            } catch {
+        guard let receipt, receipt.isRoutine, input.asked.isWriteWithoutTask, !hold.addsWorkload,
+            list.leases == ledger.status.leases
+        else { return (hold, receipt) }
+        Task {
+            do { try await receipt.wait() } catch {
                 context.logger.warning(
                     "cannot record a direct write; it does not count toward rates", metadata: ["error": "\(error)"])
             }
         }
-        return hold
+        return (hold, nil)
     }
 
     /// Under the admission lock: records the lease of a write that passes as a step of its admitted task.
-    func recordLeases(of request: ChangeRequest, names: [String: String], at now: Timestamp) async throws {
-        let gate: GateContext = lock.assumed.gateContext(for: request.uid, at: now)
-        guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else {
-            if Gate.leasedChanges(of: request, in: gate).isEmpty { return }
-            try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
-            throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
-        }
-        var list = WorkloadList(ledger.status)
-        list.admitLeases(of: request, names: names, in: gate)
-        try await write(list, to: ledger)
+    func recordLeases(of input: GateInput, names: [String: String]) async throws -> WorkloadLedger.Receipt? {
+        let ledger: SpendLedger? = context.cluster.workloadLedger.current
+        var list = WorkloadList(ledger?.status ?? SpendLedgerStatus())
+        list.admitLeases(input, names: names)
+        if let ledger { return try write(list, to: ledger) }
+        if list.leases.isEmpty { return nil }
+        try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
+        throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
     }
 
     /// Changes the list between two admissions. Throws if another process has written it.
-    func updateWorkloads(_ change: (inout WorkloadList) -> Void) async throws {
-        try await lock.betweenAdmissions {
-            guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
+    func updateWorkloads(_ change: (inout WorkloadList) throws -> Void) async throws {
+        let receipt: WorkloadLedger.Receipt? = try await lock.betweenAdmissions {
+            guard let ledger = context.cluster.workloadLedger.current else { return nil }
             var list = WorkloadList(ledger.status)
-            change(&list)
-            try await write(list, to: ledger)
+            try change(&list)
+            return try write(list, to: ledger)
         }
+        try await receipt?.wait()
     }
 
     /// Gives back what a direct write held, because the API server did not store it.
@@ -125,9 +118,9 @@ extension Ledgers {
         guard !context.cluster.countedWorkloads.isEmpty else { return }
         // Check the tasks before reading the workloads. Otherwise a task that writes and finishes in between would
         // leave its workload counted at the earlier size.
-        let entries = await lock.betweenAdmissions {
+        let entries = try await lock.betweenAdmissions {
             var list = WorkloadList(context.cluster.countedWorkloads)
-            list.settle(in: namespace, lock.assumed.gateContext(for: "", at: context.now()))
+            list.settle(in: namespace, try lock.assumed.snapshot(at: context.now()))
             let open = list.entries.filter {
                 $0.endedAt == nil && $0.isObserved != true && (namespace == nil || $0.namespace == namespace)
             }
@@ -146,33 +139,12 @@ extension Ledgers {
                     metadata: ["workload": "\(entry.title)", "error": "\(status)"])
             }
         }
-        try await lock.betweenAdmissions { [readings] in
-            guard case .ledger(let ledger) = context.cluster.ledgerCache[SpendLedger.workloadsName] else { return }
-            let now = context.now()
-            let gate = lock.assumed.gateContext(for: "", at: now)
-            var list = WorkloadList(ledger.status)
-            list.forget(endedBefore: context.cluster.countedUntil ?? now)
-            list.settle(in: namespace, gate)
-            for (entry, reading) in readings { list.follow(entry, reading, in: gate) }
-            try await write(list, to: ledger)
+        try await updateWorkloads { [readings] list in
+            let snapshot: Snapshot = try lock.assumed.snapshot(at: context.now())
+            list.forget(endedBefore: context.cluster.countedUntil ?? snapshot.now)
+            list.settle(in: namespace, snapshot)
+            for (entry, reading) in readings { list.follow(entry, reading, in: snapshot) }
         }
-    }
-
-    /// What the pods that a ledger's owner covers have cost since the ledger was counted, and will cost.
-    func podUsage(for owner: LedgerOwner, since ledger: SpendLedger, at now: Timestamp) -> PodUsage {
-        let cluster = context.cluster
-        let start = max(ledger.status.through ?? ledger.spec.start ?? now, ledger.spec.start ?? now)
-        var commitments = cluster.commitments()
-        // Without its labels, a deleted namespace would match every selector.
-        for namespace in commitments.existing.namespaces where commitments.namespaceLabels[namespace] == nil {
-            commitments.namespaceLabels[namespace] = history?.pastLabels(ofNamespace: namespace).last?.labels
-        }
-        let gate = GateContext(
-            policies: cluster.policySetNow, prices: cluster.prices(at: context.now()), commitments: commitments,
-            now: now)
-        return PodUsage(
-            for: ledger.status, of: owner.policy.flatMap { cluster.compiledPolicy($0) }, since: start,
-            watchedSince: cluster.workloads.podsWatchedSince, in: gate)
     }
 
     /// Whether the entry's task may still write the workload.
@@ -184,13 +156,11 @@ extension Ledgers {
         return !task.status.steps.contains { $0.name == entry.change && $0.phase == .done }
     }
 
-    private func write(_ list: WorkloadList, to ledger: SpendLedger) async throws {
+    private func write(_ list: WorkloadList, to ledger: SpendLedger) throws -> WorkloadLedger.Receipt? {
         var status = ledger.status
         (status.workloads, status.increases, status.operations) = (list.entries, list.increases, list.operations)
         status.leases = list.leases
-        guard status != ledger.status else { return }
-        guard try await context.cluster.ledgerCache.write(status, of: ledger, through: context.client(of: self)) != nil
-        else { throw ControllerError.outdatedRead("SpendLedger \(ledger.metadata.name)") }
+        return try context.cluster.workloadLedger.set(status, of: ledger, through: context.client(of: self))
     }
 }
 

@@ -57,7 +57,7 @@ package struct WorkloadReader: Sendable {
         // are read only when needed and a missing permission is tolerated.
         let scalers =
             before?.mayCost == true || after?.mayCost == true
-            ? try await allAutoscalers()
+            ? try await allAutoscalers(orNone: !isForApproval && change.onlyRemovesReplicas)
             : change.before == nil || !isForApproval ? [] : try await unlessForbidden(allAutoscalers) ?? []
         return NamespaceObjects(scalers + [scaler].compactMap(\.self), kinds).scaled(change, kinds)
     }
@@ -210,6 +210,12 @@ package struct WorkloadReader: Sendable {
         return scalers
     }
 
+    /// - Parameter orNone: for a decrease, which must not wait for them. They would only show that it saves less.
+    private func allAutoscalers(orNone: Bool) async throws -> [JSONValue] {
+        guard orNone else { return try await allAutoscalers() }
+        return await Waiting.atMost(.seconds(3)) { (try? await allAutoscalers()) ?? [] } ?? []
+    }
+
     /// The items of a list do not name their kind, so this adds it.
     private func list(_ kind: ResourceKind) async throws -> [JSONValue] {
         do {
@@ -223,5 +229,15 @@ package struct WorkloadReader: Sendable {
 
     private func unlessForbidden<Value>(_ read: () async throws -> Value?) async throws -> Value? {
         do { return try await read() } catch let status as Status where status.hasCode(.forbidden) { return nil }
+    }
+}
+
+extension TargetChange {
+    fileprivate var onlyRemovesReplicas: Bool {
+        if operation == .delete { return true }
+        guard let old = before?["replicas"]?.integerValue, let new = after?["replicas"]?.integerValue else {
+            return false
+        }
+        return new < old && before?.merging(patch: ["replicas": .integer(new)]) == after
     }
 }

@@ -17,7 +17,13 @@ actor WorkloadRecorder {
     private var incomplete: [ObjectKey: (object: PackedJSON, resource: ResourceKind)] = [:]
     /// During a list: the recorded objects that it has not shown yet.
     private var unlisted: Set<ObjectKey> = []
+    /// From the start of a list until one succeeds.
+    private var isListing: Bool = true
+    /// When the API server last confirmed all records.
     private var lastContact: Timestamp?
+    private var silence: Duration = .zero
+    /// Whether a new watch is enough to make the kind current again.
+    private var isInterrupted: Bool = false
 
     init(_ watched: WatchedKind, _ context: ControllerContext) {
         self.watched = watched
@@ -28,24 +34,66 @@ actor WorkloadRecorder {
 
     // MARK: Lists
 
-    func beginList() { unlisted = cache.keys(of: watched) }
+    func beginList() {
+        isListing = true
+        unlisted = cache.keys(of: watched)
+    }
 
-    /// - Parameter problems: why objects cannot be read, by namespace; an empty name stands for all.
-    func endList(problems: [String: String]) async {
+    func endList(in state: KindState) async {
         await lock.withLock {
-            // A list does not say when the objects that it lacks were deleted.
-            for key in unlisted { forget(key, lastSeen: lastContact) }
+            // A list does not say when the objects that it lacks were deleted. Those that it may not show are not gone.
+            for key in unlisted where state.isKnown(in: key.namespace) || watched.mayBeForbidden {
+                forget(key, lastSeen: lastContact)
+            }
             unlisted = []
-            noteContact()
-            cache.report(problems, of: watched, at: context.now())
+            isListing = false
+            silence = .zero
+            if state.isKnown(in: "") { lastContact = context.now() }
+            report(state)
         }
     }
 
-    func failList() {
-        cache.report(["": "the API server cannot list them at the moment"], of: watched, at: context.now())
+    func report(_ state: KindState) {
+        isInterrupted = false
+        cache.report(state, of: watched, at: context.now())
     }
 
-    func noteContact() { lastContact = context.now() }
+    /// No change arrives until `resume`, or until a list ends.
+    func interrupt(_ delay: KindState.Delay) {
+        guard !Task.isCancelled else { return }
+        report(.pending(delay))
+        isInterrupted = true
+    }
+
+    /// A new watch begins with the changes that were missed.
+    func resume() {
+        if isInterrupted { report(.current) }
+    }
+
+    func noteContact() {
+        guard !isListing else { return cache.noteProgress() }
+        lastContact = context.now()
+        silence = .zero
+    }
+
+    /// Notes that time has passed. A healthy watch can be as silent as a broken one, so only a list tells them apart.
+    ///
+    /// - Returns: whether to list again.
+    func age(by time: Duration) -> Bool {
+        let limit: Duration = context.cluster.staleAfter
+        defer { silence += time }
+        if isListing, lastContact != nil, silence > .zero, silence + time >= limit { report(.pending(.stale)) }
+        return !isListing && silence >= limit / 3
+    }
+
+    /// Marks the kind as pending unless the API server has confirmed it since `time`.
+    ///
+    /// - Returns: whether to list again.
+    func doubt(unlessConfirmedSince time: Timestamp) -> Bool {
+        guard let lastContact, lastContact < time else { return false }
+        report(.pending(.listing))
+        return !isListing
+    }
 
     /// For a kind that is no longer watched in this role.
     func forgetAll() {
@@ -57,12 +105,13 @@ actor WorkloadRecorder {
     func record(_ objects: [PackedJSON], of resource: ResourceKind) async {
         await lock.withLock {
             for object in objects { await record(object, of: resource) }
-            if unlisted.isEmpty { noteContact() }
+            noteContact()
         }
     }
 
     func delete(_ object: PackedJSON) async {
         await lock.withLock { forget(Self.key(of: object), lastSeen: nil) }
+        noteContact()
     }
 
     /// Creating a missing claim or runtime causes no event on the workload, so call this at intervals.

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeClient
@@ -18,22 +19,25 @@ final class WorkloadSource: ObjectSource {
         /// Nil if the kind is not installed.
         var resource: ResourceKind?
         var isOfSingleNamespaces: Bool = false
-        /// Why objects cannot be read, by namespace; an empty name stands for all.
-        var problems: [String: String] = [:]
+        var state: KindState = .notInstalled
+        /// Whether a watch has continued that list.
+        var wasWatched: Bool = false
     }
+
+    /// The namespaces to try if the whole cluster cannot be listed, and the others that decisions may ask about.
+    typealias Namespaces = @Sendable () -> (tried: [String], others: [String])
 
     private let recorder: WorkloadRecorder
     private let client: ReadingClient
     private let sources: any InformerFactory
     private let clock: any Clock<Duration>
-    private let namespaces: @Sendable () -> [String]
+    private let namespaces: Namespaces
     // A mutex, because a source must be sendable. Only the informer's task writes it.
     private let shared: Mutex<Access> = Mutex(Access())
 
-    /// - Parameter namespaces: those to try if the whole cluster cannot be listed.
     init(
         for recorder: WorkloadRecorder, client: ReadingClient, sources: any InformerFactory, clock: any Clock<Duration>,
-        namespaces: @escaping @Sendable () -> [String]
+        namespaces: @escaping Namespaces
     ) {
         self.recorder = recorder
         self.client = client
@@ -55,10 +59,10 @@ final class WorkloadSource: ObjectSource {
                 await recorder.beginList()
                 page = try await firstPage()
             }
-            if page.continueToken?.isEmpty != false { await recorder.endList(problems: access.problems) }
+            if page.continueToken?.isEmpty != false { await recorder.endList(in: access.state) }
             return page
         } catch {
-            if !Task.isCancelled { await recorder.failList() }
+            if !Task.isCancelled { await recorder.report(.pending(.failed)) }
             throw error
         }
     }
@@ -72,24 +76,26 @@ final class WorkloadSource: ObjectSource {
             next.resource = try await client.resourceKind(watched.kind.name, apiVersion: version)
         }
         guard let resource = next.resource else { return only }
+        next.state = .current
         do { return try await record(resource, in: "", after: nil) } catch  where Self.isRefusal(error) {
             next.isOfSingleNamespaces = true
         }
-        let denial = "the controller needs permission to list and watch \(resource.qualifiedPlural)"
-        guard resource.isNamespaced, watched.isRequired || watched.role == .owners else {
-            next.problems[""] = denial
-            return only
-        }
-        for namespace in namespaces() {
+        next.state = .forbidden(resource: resource.qualifiedPlural, namespaces: [""])
+        guard resource.isNamespaced, watched.role != .queues else { return only }
+        let (tried, others) = namespaces()
+        var refused: Set<String> = []
+        for namespace in tried {
             do {
                 var token: String?
                 repeat {
                     token = try await record(resource, in: namespace, after: token).continueToken
                 } while token?.isEmpty == false
             } catch  where Self.isRefusal(error) {
-                next.problems[namespace] = denial
+                refused.insert(namespace)
             }
         }
+        let hidden: Set<String> = refused.count == tried.count && !others.isEmpty ? [""] : refused.union(others)
+        next.state = hidden.isEmpty ? .current : .forbidden(resource: resource.qualifiedPlural, namespaces: hidden)
         return only
     }
 
@@ -104,11 +110,20 @@ final class WorkloadSource: ObjectSource {
 
     func events(since resourceVersion: String) async throws -> Events {
         let access = access
+        var pause: Duration = Self.interval
         if let resource = access.resource, !access.isOfSingleNamespaces {
-            do {
-                return try await events(of: try sources.source(of: resource, in: ""), resource, since: resourceVersion)
-            } catch {
-                guard Self.isRefusal(error) else { throw error }
+            do { return try await watch(resource, since: resourceVersion) } catch {
+                guard Self.isRefusal(error) else {
+                    await recorder.interrupt(.failed)
+                    throw error
+                }
+                // The permission or the kind has just gone, and a list tells which.
+                if access.wasWatched {
+                    await recorder.interrupt(.interrupted)
+                    pause = .zero
+                } else {
+                    await recorder.resume()
+                }
             }
         }
         // The informer lists again when versions go back. The first bookmark is progress, so it does that without a
@@ -117,13 +132,27 @@ final class WorkloadSource: ObjectSource {
             .bookmark(resourceVersion: "\((UInt64(resourceVersion) ?? 0) &+ 1)"),
             .bookmark(resourceVersion: resourceVersion),
         ]
-        return Events { [clock] in
+        return Events { [clock, pause] in
             var rest = script[...]
             return {
-                if rest.count == 1 { try await clock.sleep(for: Self.interval) }
+                if rest.count == 1 { try await clock.sleep(for: pause) }
                 return rest.popFirst()
             }
         }
+    }
+
+    private func watch(_ resource: ResourceKind, since version: String) async throws -> Events {
+        // The API server ends each watch after a few minutes, which is no interruption if the next one starts promptly.
+        let delay = Task { [recorder] in
+            try await Task.sleep(for: .seconds(2))
+            await recorder.interrupt(.interrupted)
+        }
+        defer { delay.cancel() }
+        let events: Events = try await events(of: try sources.source(of: resource, in: ""), resource, since: version)
+        delay.cancel()
+        shared.withLock { $0.wasWatched = true }
+        await recorder.resume()
+        return events
     }
 
     private func events(of source: some ObjectSource, _ resource: ResourceKind, since version: String) async throws
@@ -133,12 +162,17 @@ final class WorkloadSource: ObjectSource {
         return Events { [recorder] in
             var iterator = events.makeAsyncIterator()
             return {
-                let event = try await iterator.next()
+                let event: ObjectEvent?
+                do { event = try await iterator.next() } catch {
+                    await recorder.interrupt(.interrupted)
+                    throw error
+                }
                 switch event {
                 case .applied(let object)?: await recorder.record([object], of: resource)
                 case .deleted(let object)?: await recorder.delete(object)
                 case .bookmark?: await recorder.noteContact()
-                case .failed?, nil: break
+                case .failed?: await recorder.interrupt(.interrupted)
+                case nil: break
                 }
                 switch event {
                 case .applied(let object)?, .deleted(let object)?:

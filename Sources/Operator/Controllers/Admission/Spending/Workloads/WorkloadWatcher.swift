@@ -5,18 +5,28 @@ import KubeCore
 import KubeRuntime
 import Logging
 import ServiceLifecycle
+import Synchronization
 
 /// Keeps the `WorkloadCache` up to date, with one informer for each kind that the cache wants.
-struct WorkloadWatcher: Sendable {
+final class WorkloadWatcher: Sendable {
     let context: ControllerContext
     let sources: any InformerFactory
     let clock: any Clock<Duration>
+    // A mutex: `run` writes it, and a new leader reads it.
+    private let running: Mutex<[Feed]> = Mutex([])
+
+    init(context: ControllerContext, sources: any InformerFactory, clock: any Clock<Duration>) {
+        self.context = context
+        self.sources = sources
+        self.clock = clock
+    }
 
     private var cache: WorkloadCache { context.cluster.workloads }
 
     /// A running informer.
     private struct Feed {
         let recorder: WorkloadRecorder
+        let relists: AsyncStream<Void>.Continuation
         let task: Task<Void, Never>
     }
 
@@ -24,20 +34,46 @@ struct WorkloadWatcher: Sendable {
     func run() async {
         let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         cache.onWantedChange { continuation.yield() }
-        await cancelWhenGracefulShutdown {
+        await cancelWhenGracefulShutdown { [self] in
             // Listing namespace by namespace would otherwise miss some, and the policies would restart every informer.
             for other: any Syncing in [context.cluster.namespaces, context.cluster.policies] {
                 guard await other.waitUntilSynced() else { return }
             }
             let timer = Task { await tick { continuation.yield() } }
+            let totals = Task { await updateTotals() }
             var feeds: [TargetKind: Feed] = [:]
             continuation.yield()
             for await _ in changes {
                 await adjust(&feeds)
+                running.withLock { [feeds] in $0 = Array(feeds.values) }
             }
             timer.cancel()
+            totals.cancel()
             for feed in feeds.values { feed.task.cancel() }
             for feed in feeds.values { await feed.task.value }
+        }
+    }
+
+    /// For a new leader: lists the kinds again whose watch is silent. It could be behind the last leader's admissions.
+    func confirm() async {
+        let time: Timestamp = context.now() + .seconds(-2)
+        for feed in running.withLock({ $0 }) where await feed.recorder.doubt(unlessConfirmedSince: time) {
+            feed.relists.yield()
+        }
+    }
+
+    /// Adds up what has changed, so that verdicts need not. It takes at most a tenth of one core.
+    private func updateTotals() async {
+        let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        cache.onChange { continuation.yield() }
+        for await _ in changes {
+            let time: Duration = ContinuousClock().measure {
+                guard context.cluster.policySetNow.limitsPods, !cache.unread.contains(where: \.isBeingListed) else {
+                    return
+                }
+                context.cluster.lastKnownSnapshot(at: context.now()).updateTotals()
+            }
+            do { try await Task.sleep(for: max(.milliseconds(500), time * 9)) } catch { return }
         }
     }
 
@@ -55,7 +91,11 @@ struct WorkloadWatcher: Sendable {
         }
         for (kind, watched) in wanted where feeds[kind] == nil {
             let recorder = WorkloadRecorder(watched, context)
-            feeds[kind] = Feed(recorder: recorder, task: Task { await follow(recorder) })
+            let relists = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+            cache.noteProgress()
+            await recorder.report(.pending(.listing))
+            feeds[kind] = Feed(
+                recorder: recorder, relists: relists.continuation, task: Task { await follow(recorder, relists) })
         }
     }
 
@@ -78,15 +118,35 @@ struct WorkloadWatcher: Sendable {
         return true
     }
 
-    private func follow(_ recorder: WorkloadRecorder) async {
+    private func follow(
+        _ recorder: WorkloadRecorder,
+        _ relists: (stream: AsyncStream<Void>, continuation: AsyncStream<Void>.Continuation)
+    ) async {
         let watched = recorder.watched
+        let source = source(for: recorder) { [self] in
+            let tried: [String] = namespaces(of: watched)
+            // Other workloads are estimated only where a policy counts them, but pods are measured everywhere.
+            guard watched.role == .pods || watched.linksPods else { return (tried, []) }
+            return (tried, Array(Set(context.cluster.namespaces.store.keys.map(\.name)).subtracting(tried)))
+        }
         let informer = Informer<JSONValue>(
-            name: "workloads/\(watched.kind.rawValue)", source: source(for: recorder) { namespaces(of: watched) },
-            logger: context.logger
+            name: "workloads/\(watched.kind.rawValue)", source: source, logger: context.logger
         ) { json throws(DecodingFailure) in json }
         await withDiscardingTaskGroup { group in
-            group.addTask { await informer.run() }
-            while await sleep() { await recorder.retryIncomplete() }
+            group.addTask { while await self.sleep() { await recorder.retryIncomplete() } }
+            group.addTask {
+                while await self.sleep() {
+                    if await recorder.age(by: WorkloadSource.interval) { relists.continuation.yield() }
+                }
+            }
+            // Each run of an informer begins with a list.
+            var requests = relists.stream.makeAsyncIterator()
+            while !Task.isCancelled {
+                let run = Task { await informer.run() }
+                _ = await requests.next()
+                run.cancel()
+                await run.value
+            }
         }
     }
 
@@ -103,22 +163,23 @@ struct WorkloadWatcher: Sendable {
             done.insert(watched)
             let matched = namespaces(of: watched)
             let tried = matched.filter { namespace == nil || $0 == namespace }
-            let source = source(for: WorkloadRecorder(watched, context)) { tried }
+            let source = source(for: WorkloadRecorder(watched, context)) { (tried, []) }
             var page: ObjectPage?
             while watched.role != .pods || limitsPods, page == nil || page?.continueToken?.isEmpty == false {
                 page = try await source.page(after: page?.continueToken)
             }
-            let state = source.access
-            if watched.isRequired, !state.problems.isEmpty || (state.isOfSingleNamespaces && tried != matched) {
-                incomplete.append(watched.kind)
-            }
-            if watched.role == .nodes, limitsPods, !state.problems.isEmpty { incomplete.append(.node) }
-            cache.report(watched.isRequired ? [:] : state.problems, of: watched, at: context.now())
+            let access = source.access
+            let isPartial: Bool = !access.state.isComplete || (access.isOfSingleNamespaces && tried != matched)
+            let isReported: Bool =
+                [.pods, .workloads].contains(watched.role) || watched.kind == .horizontalPodAutoscaler
+                || (watched.role == .nodes && limitsPods)
+            if isPartial, isReported { incomplete.append(watched.kind) }
         }
+        cache.acceptGaps()
         return incomplete
     }
 
-    private func source(for recorder: WorkloadRecorder, orIn namespaces: @escaping @Sendable () -> [String])
+    private func source(for recorder: WorkloadRecorder, orIn namespaces: @escaping WorkloadSource.Namespaces)
         -> WorkloadSource
     {
         WorkloadSource(for: recorder, client: context.client, sources: sources, clock: clock, namespaces: namespaces)

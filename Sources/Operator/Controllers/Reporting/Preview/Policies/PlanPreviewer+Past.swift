@@ -11,9 +11,9 @@ extension PlanPreviewer {
     package func suggestions(
         for policy: GuardPolicy?, from records: [VerdictRecord], _ scope: PolicySuggester.Scope, maximumHourly: Money,
         progress: (Int, Int) -> Void
-    ) -> [PolicySuggestion] {
+    ) throws -> [PolicySuggestion] {
         let suggester = PolicySuggester(
-            of: replay(of: records), scope, in: admission.lock.assumed.gateContext(for: "", at: context.now()),
+            of: replay(of: records), scope, in: try context.cluster.snapshot(at: context.now()).complete(),
             maximumHourly: maximumHourly)
         return policy.map { [suggester.suggestion(for: $0, progress: progress)] }
             ?? suggester.suggestions(progress: progress)

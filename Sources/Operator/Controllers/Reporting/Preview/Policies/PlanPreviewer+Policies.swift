@@ -19,7 +19,7 @@ extension PlanPreviewer {
     ) async throws -> [PolicyPreview] {
         let now = context.now()
         let proposal = ProposedPolicies(policies, in: context, at: now)
-        let present: GateContext = admission.lock.assumed.gateContext(for: "", at: now)
+        let present: GateContext = try context.cluster.snapshot(at: now).complete()
         let gateContext = proposal.applied(to: present)
         let waiting = try await waitingChanges(under: proposal, at: now, progress: progress)
         let recorded: RecordReplay = replay(of: records)

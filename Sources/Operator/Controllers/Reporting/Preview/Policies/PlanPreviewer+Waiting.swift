@@ -32,7 +32,7 @@ extension PlanPreviewer {
                 case .request(let request, _):
                     let waiting = Waiting(
                         kind: kind, key: key, request: request, evidence: evidence, earlier: task.status.approvals)
-                    changes.judged.append(judge(waiting, under: proposal, at: now))
+                    changes.judged.append(try judge(waiting, under: proposal, at: now))
                 case .waiting(let message): skip("it cannot be planned yet: \(message)")
                 case .outdated(let cause): skip("it is outdated: \(cause)")
                 case .denied(let verdict): skip("it cannot be planned: \(verdict.denialMessage)")
@@ -42,7 +42,7 @@ extension PlanPreviewer {
             }
         }
         let edits = await edits(of: cluster.pools) + edits(of: cluster.agents)
-        changes.judged += edits.map { judge($0, under: proposal, at: now) }
+        changes.judged += try edits.map { try judge($0, under: proposal, at: now) }
         return changes
     }
 
@@ -61,14 +61,14 @@ extension PlanPreviewer {
         return edits
     }
 
-    private func judge(_ change: Waiting, under proposal: ProposedPolicies, at now: Timestamp) -> JudgedChange {
-        let today = admission.lock.assumed.gateContext(for: change.request.uid, at: now)
-        func result(in context: GateContext) -> GateResult {
+    private func judge(_ change: Waiting, under proposal: ProposedPolicies, at now: Timestamp) throws -> JudgedChange {
+        let today = try context.cluster.snapshot(for: change.request.uid, at: now)
+        func result(in snapshot: Snapshot) throws -> GateResult {
             GateResult(
-                change.request, in: context, evidence: change.evidence, stored: (nil, nil, change.earlier),
+                try snapshot.evaluate(change.request), evidence: change.evidence, stored: (nil, nil, change.earlier),
                 hidesValues: false)
         }
-        let (before, after) = (result(in: today), result(in: proposal.applied(to: today)))
+        let (before, after) = try (result(in: today), result(in: today.with(proposal.all).with(proposal.spend)))
         let outcome: JudgedChange.Outcome =
             switch after.admission {
             case .admitted: .admitted

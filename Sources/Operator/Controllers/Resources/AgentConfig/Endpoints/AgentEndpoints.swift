@@ -74,7 +74,7 @@ struct AgentEndpoints: Sendable {
     ) -> String? {
         var alone = spec
         alone.endpoints = [endpoint]
-        let gateContext = rollouts.admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
+        let gateContext = context.cluster.lastKnownRules(at: now)
         return Gate.violations(of: rollouts.admittedObject(alone, agent), in: gateContext)
             .first { $0.place.fields == ["endpoints"] }?.message
     }

@@ -17,7 +17,7 @@ extension AgentRollouts {
     func unusedParts(
         of agent: AgentConfig, _ admitted: AgentConfigSpec, _ rollout: AgentRolloutStatus, at now: Timestamp
     ) -> UnusedParts.Result {
-        let gateContext = admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
+        let gateContext = context.cluster.lastKnownRules(at: now)
         guard let limit = Gate.retirement(of: admittedObject(admitted, agent), in: gateContext)?.duration else {
             return UnusedParts.Result()
         }

@@ -10,7 +10,7 @@ struct ClusterReleaseFacts: ReleaseFacts {
     let now: Timestamp
 
     private var gateContext: GateContext {
-        rollouts.admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
+        rollouts.context.cluster.lastKnownRules(at: now)
     }
 
     func spec(ofRevision name: String) -> AgentConfigSpec? {

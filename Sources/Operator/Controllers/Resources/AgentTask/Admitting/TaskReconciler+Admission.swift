@@ -33,9 +33,10 @@ extension TaskReconciler {
         fresh: FreshAdmission?, now: Timestamp
     ) async throws -> Update {
         let outcome = try await pipeline.admit(request, at: now) { result in
-            var targets = try ledgers.targets(targets, leasedBy: request.change, at: now)
-            if task.spec.onFailure == .rollback || result?.assessment.verification.isEmpty == false {
-                noteViolations(before: request.change, in: &targets, now: now)
+            var targets: [AdmittedTarget] =
+                try result.map { try ledgers.targets(targets, leasedBy: $0.input) } ?? targets
+            if let result, task.spec.onFailure == .rollback || !result.assessment.verification.isEmpty {
+                noteViolations(before: result.input, in: &targets)
             }
             var status = result.map { recorded($0, of: task, earlier: earlier, targets: targets, now: now).status }
             let version = task.metadata.resourceVersion
@@ -66,9 +67,7 @@ extension TaskReconciler {
             }
         case .stopped(.refused(let result)):
             update = recorded(result, of: task, earlier: earlier, targets: targets, now: now)
-        case .stopped(.undecided(let message)):
-            update.status.enter(.planning, message: message, generation: generation, at: now)
-            update.outcome = .after(.seconds(5))
+        case .stopped(.undecided(let reason)): throw reason
         case .stopped(.held(let message, let end, let result)):
             if let result { update.status.set(result) }
             update.status.hold(in: .planning, because: message, generation: generation, at: now)
@@ -92,13 +91,13 @@ extension TaskReconciler {
     }
 
     /// Records the limits that the targets already violate, so that only new violations block a rollback.
-    private func noteViolations(before request: ChangeRequest, in targets: inout [AdmittedTarget], now: Timestamp) {
-        let context = admission.lock.assumed.gateContext(for: request.uid, at: now)
+    private func noteViolations(before input: GateInput, in targets: inout [AdmittedTarget]) {
         for index in targets.indices where targets[index].earlierDigest != nil {
-            var one = request
             let name = targets[index].change
-            one.changes = request.changes.filter { $0.name == name || $0.name.hasPrefix(name + "/") }
-            targets[index].tolerated = Gate.toleratedViolations(before: one, in: context)
+            let changes: [TargetChange] = input.asked.changes.filter {
+                $0.name == name || $0.name.hasPrefix(name + "/")
+            }
+            targets[index].tolerated = Gate.toleratedViolations(before: changes, of: input)
         }
     }
 

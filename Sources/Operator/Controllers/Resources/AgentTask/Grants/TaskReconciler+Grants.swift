@@ -16,7 +16,6 @@ extension TaskReconciler {
         // An approval that counts without a proof must not count without its terms.
         let isUnverified: Bool = evidence.provenance.trust == .unverified
         guard var terms = ApproverTerms(among: evidence.notes, needsProof: !isUnverified) else { return nil }
-        let gate: GateContext = ledgers.gateContext(for: request, at: now)
         var changed: ChangeRequest = request
         var problem: String?
         if task.spec.grant != nil || request.changes.contains(where: \.kind.isOwn) {
@@ -26,16 +25,18 @@ extension TaskReconciler {
             changed.lease = length
             changed = try await admission.confirmingEnds(of: changed)
             problem = LeasedChange.problem(length)
-        } else if let grant = terms.grant?.covering(request.changes, under: gate.policies) {
+        } else if let grant = terms.grant?.covering(request.changes, under: context.cluster.policySetNow) {
             terms.grant = grant
             (changed.changes, changed.lease) = ([grant.change(for: task.spec.agent)], grant.duration)
             let isDirect: Bool = task.spec.isAppliedByRequester && task.spec.queuedJobStart == nil
             let gap: String? =
-                isDirect ? Gate.reason(against: grant, replacing: request, in: gate) : "it is no direct write"
+                isDirect
+                ? Gate.reason(against: grant, replacing: try ledgers.evaluate(request, at: now))
+                : "it is no direct write"
             problem = grant.problem ?? gap.map { "a grant does not cover this request: \($0)" }
         }
         if problem == nil {
-            let assessment: Assessment = Gate.assess(changed, in: ledgers.gateContext(for: changed, at: now))
+            let assessment: Assessment = Gate.assess(try ledgers.evaluate(changed, at: now))
             let isPassing: Bool = ledgers.unknownSpendReason(for: assessment) != nil
             if assessment.verdict.decision == .deny, !isPassing { problem = assessment.verdict.denialMessage }
         }

@@ -108,12 +108,15 @@ extension TaskReconciler {
         let metadata = step.task.metadata
         let change = try await targets(of: step.task).workloads.described(
             TargetChange(step.change, live: nil, after: spec))
-        let cost = Gate.cost(
-            ofJob: change, in: metadata.namespace,
-            running: max(end - start, .zero),
-            admission.lock.assumed.gateContext(for: metadata.uid, at: step.now))
-        result.cost = cost?.amount
-        result.currency = cost?.currency
+        do throws(NotReady) {
+            let cost = try context.cluster.lastKnownSnapshot(at: step.now)
+                .cost(ofJob: change, in: metadata.namespace, running: max(end - start, .zero))
+            result.cost = cost?.amount
+            result.currency = cost?.currency
+        } catch {
+            // The amount is only shown, so the task goes on without it if the nodes cannot be read.
+            if error.isBeingListed { throw error }
+        }
     }
 
     /// Deletes the Jobs that the task no longer waits for. Returns when to look again; nil if all are gone.

@@ -11,11 +11,25 @@ extension TaskReconciler {
     func plan(_ task: AgentTask, _ earlier: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var status = earlier
         status.withdrawAdmission()
-        let generation = task.metadata.generation
-        if let message = context.cluster.notReadyReason() {
-            status.enter(.planning, message: message, generation: generation, at: now)
-            return Update(status: status, outcome: .after(.seconds(5)))
+        do {
+            try context.cluster.requireOwnKinds()
+            return try await decide(task, &status, after: earlier, now: now)
+        } catch let reason as NotReady {
+            // The plan that approvers have seen stays, with their approvals.
+            if earlier.phase == .awaitingApproval, task.status.observedGeneration == task.metadata.generation {
+                return Update(status: task.status, outcome: .outdatedCache, next: .nothing)
+            }
+            status.enter(.planning, message: reason.description, generation: task.metadata.generation, at: now)
+            return Update(status: status, outcome: .outdatedCache)
         }
+    }
+
+    private func decide(
+        _ task: AgentTask, _ status: inout AgentTaskStatus, after earlier: AgentTaskStatus, now: Timestamp
+    )
+        async throws -> Update
+    {
+        let generation = task.metadata.generation
         var evidence = await approvals.evidence(on: task, .creator, status.approvals)
         let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
         if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }

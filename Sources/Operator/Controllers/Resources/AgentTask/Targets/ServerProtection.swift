@@ -113,7 +113,7 @@ struct ServerProtection: Sendable {
         let object = AdmittedObject(
             kind: .agentConfig, key: agent.key, labels: agent.metadata.labels,
             namespaceLabels: context.cluster.labels(ofNamespace: agent.metadata.namespace), spec: admitted.json)
-        let gateContext = admission.lock.assumed.gateContext(for: agent.metadata.uid, at: now)
+        let gateContext = context.cluster.lastKnownRules(at: now)
         return Gate.retirement(of: object, in: gateContext)?.duration ?? .zero
     }
 

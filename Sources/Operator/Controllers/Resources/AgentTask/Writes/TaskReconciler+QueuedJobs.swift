@@ -31,7 +31,7 @@ extension TaskReconciler {
             return objection
         }
         guard let plan = status.plan else { return nil }
-        let gate = admission.lock.assumed.gateContext(for: request.uid, at: now)
-        return Gate.priceRise(of: request, since: plan, approvedIn: status.approvals, in: gate).map { .refused($0) }
+        let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(request)
+        return Gate.priceRise(of: input, since: plan, approvedIn: status.approvals).map { .refused($0) }
     }
 }

@@ -160,6 +160,14 @@ final class ProviderCache: Sendable {
         capabilities.serves(target.kind) ? informers[target.kind]?.store[target.key]?.value : nil
     }
 
+    /// Whether a cache that was complete has lost contact with the API server. No event reports that.
+    var hasStaleCache: Bool {
+        let capabilities: ProviderCapabilities = capabilities
+        return (informers.filter { capabilities.serves($0.key) }.values + [nodes]).contains {
+            $0.hasSynced && staleReason(of: $0) != nil
+        }
+    }
+
     private func staleReason(of informer: Informer<JSONValue>) -> String? {
         guard informer.hasSynced, let silence = informer.sinceLastContact else {
             return "the \(informer.name) have not been read yet"
