@@ -175,7 +175,7 @@ def benchmark(program: str, folder: Path) -> None:
     with (folder / "controller.log").open("w") as log, subprocess.Popen(command, stderr=log) as controller:
         try:
             agents = [Agent(f"agent-{number}", program, folder / "pki", port) for number in range(AGENTS)]
-            run("kubectl", "wait", "agentconfigs,guardpolicies", "--all", "-A", "--for=condition=Ready")
+            run("kubectl", "wait", "guardpolicies", "--all", "--for=condition=Ready")
             report("the first writes", [agent.scale() for agent in agents])
             measure("a scale-up without leases", agents, controller.pid, relay)
             at_once(f"{AGENTS} agents create {LEASES} leases", agents, "leased", LEASES // AGENTS)

@@ -100,7 +100,7 @@ spec:
           periodSeconds: 5
           timeoutSeconds: 5
         resources:
-          requests: {cpu: 100m, memory: 128Mi}
+          requests: {cpu: 250m, memory: 128Mi}
           limits: {memory: 1Gi}
         securityContext:
           allowPrivilegeEscalation: false

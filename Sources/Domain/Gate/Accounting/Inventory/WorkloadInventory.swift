@@ -140,7 +140,9 @@ extension Commitments {
             running[ObjectKey(namespace: leases[index].namespace, name: leases[index].name), default: []].append(index)
         }
         var raised: [String: [RaisedWorkload]] = [:]
-        for entry in workloads where namespaces.contains(entry.namespace) {
+        // By index, because copying the entries of all agents takes longer than the rest.
+        for index in workloads.indices where namespaces.contains(workloads[index].namespace) {
+            let entry: CountedWorkload = workloads[index]
             let key = ObjectKey(namespace: entry.namespace, name: entry.name)
             let lease: Int? = running[key]?.first { leases[$0].kind == entry.kind }
             raised[entry.namespace, default: []].append(RaisedWorkload(entry, lease: lease.map { leases[$0] }))

@@ -105,6 +105,12 @@ actor VerdictRecorder {
         status.batch = addition.batch
         status.updatedAt = now().withoutFraction
         let size: Int = status.fit()
+        if let operations = status.patch(from: record.status),
+            try await client.patchStatus(reference, atVersion: record.metadata.resourceVersion, operations: operations)
+                != nil
+        {
+            return size
+        }
         let patch: JSONValue = [
             "metadata": ["resourceVersion": .string(record.metadata.resourceVersion)],
             "status": JSONMergePatch.difference(from: record.status.json, to: status.json) ?? status.json,
@@ -119,5 +125,21 @@ actor VerdictRecorder {
             let object = try await client.get(ResourceReference(kind: .namespace, key: ObjectKey(name: namespace)))
             return object == nil || object?[path: "metadata", "deletionTimestamp"] != nil
         } catch { return false }
+    }
+}
+
+extension VerdictRecordStatus {
+    /// A JSON patch with only the entries that have changed; nil if there is no status to patch.
+    fileprivate func patch(from old: VerdictRecordStatus) -> [JSONValue]? {
+        guard old.batch != nil else { return nil }
+        var (before, after) = (old, self)
+        before.groups = []
+        after.groups = []
+        guard let rest = JSONMergePatch.difference(from: before.json, to: after.json)?.objectValue else { return nil }
+        let fields: [JSONValue] = rest.map { name, value in
+            let path: JSONValue = .string("/status/\(name)")
+            return value.isNull ? ["op": "remove", "path": path] : ["op": "add", "path": path, "value": value]
+        }
+        return fields + groups.patch(from: old.groups, at: "/status/groups")
     }
 }

@@ -119,14 +119,11 @@ final class LedgerAssumeCache: Sendable {
         async throws -> JSONValue
     {
         let reference = ResourceReference(kind: SpendLedger.kind, key: ledger.key)
-        let version: JSONValue = .string(ledger.metadata.resourceVersion)
-        if let operations = status.listPatch(from: ledger.status) {
-            let condition: JSONValue = ["op": "replace", "path": "/metadata/resourceVersion", "value": version]
-            do {
-                return try await access.patchStatus(reference, operations: [condition] + operations)
-            } catch let answer as Status where [415, 422].contains(answer.code) {
-                // The client has no JSON patches, or an index does not fit. The merge patch tells whether that is a conflict.
-            }
+        let version: String = ledger.metadata.resourceVersion
+        if let operations = status.listPatch(from: ledger.status),
+            let answer = try await access.patchStatus(reference, atVersion: version, operations: operations)
+        {
+            return answer
         }
         // A ledger has an account for each pool, and a reservation changes none of them: do not compare or decode them.
         let keepsAccounts = ledger.status.accounts == status.accounts
@@ -136,7 +133,8 @@ final class LedgerAssumeCache: Sendable {
             throw TerminalError(ControllerError.statusCannotBeWritten)
         }
         if change.objectValue?.isEmpty == true { return ["metadata": ledger.metadata.json] }
-        return try await access.mergeStatus(reference, ["metadata": ["resourceVersion": version], "status": change])
+        return try await access.mergeStatus(
+            reference, ["metadata": ["resourceVersion": .string(version)], "status": change])
     }
 
     /// Whether this process wrote this version with its last try, so that its next write is all but certain to succeed.

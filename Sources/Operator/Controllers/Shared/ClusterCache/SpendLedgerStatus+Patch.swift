@@ -21,20 +21,3 @@ extension SpendLedgerStatus {
         ].flatMap(\.self)
     }
 }
-
-extension Array where Element: SchemaObject {
-    fileprivate func patch(from old: Self, at path: String) -> [JSONValue] {
-        if self == old { return [] }
-        // An empty list is not stored.
-        if isEmpty { return [["op": "remove", "path": .string(path)]] }
-        if old.isEmpty { return [["op": "add", "path": .string(path), "value": .array(map(\.json))]] }
-        // The changes of a difference come in an order in which they can be applied one by one.
-        return difference(from: old).map { change in
-            switch change {
-            case .remove(let offset, _, _): ["op": "remove", "path": .string("\(path)/\(offset)")]
-            case .insert(let offset, let entry, _):
-                ["op": "add", "path": .string("\(path)/\(offset)"), "value": entry.json]
-            }
-        }
-    }
-}
