@@ -187,14 +187,15 @@ extension WriteJudge {
             .first
     }
 
-    /// Whether the cache shows a task that a request for the same write has only just created, or that a limit has just refused.
+    /// Whether the cache shows a task that a request for the same write has created and that still waits, or that a limit
+    /// has just refused. It can have got its plan since the caller looked for it.
     private func isUnanswered(_ task: AgentTask, _ write: AgentWrite) -> Bool {
         guard write.isRequested(by: task), let phase = task.status.phase
         else {
             return task.status.phase == nil
         }
         let isRecent = task.status.session?.lastProgressAt.map { context.now() - $0 < .seconds(60) } ?? false
-        return phase == .planning || (task.status.refusal != nil && isRecent)
+        return phase == .planning || phase == .awaitingApproval || (task.status.refusal != nil && isRecent)
     }
 
     private func denial(of task: AgentTask, _ write: AgentWrite) -> WriteVerdict? {

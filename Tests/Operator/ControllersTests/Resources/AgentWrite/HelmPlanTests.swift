@@ -48,6 +48,25 @@ struct HelmPlanTests {
         }
     }
 
+    @Test("a repeated request joins the first one, even if that got its plan after it was looked for")
+    func plannedMeanwhile() async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            let old = try #require(try await stage.cluster.access.get(stage.reference("chat")))
+            let parts: JSONValue = ["oldObject": old, "object": old.merging(patch: WriteStage.replicas(3))]
+            _ = try await stage.ask("UPDATE", about: "chat", WriteStage.deployment, parts)
+            let task = try await stage.waitingTask()
+            try await ControllerCaches.catchUp()
+            let judge = stage.controller.writes.judge(through: nil)
+            let review = try stage.review("UPDATE", about: "chat", WriteStage.deployment, parts)
+            let write = AgentWrite(
+                review, try await review.write(through: judge.context.client), in: judge.context.cluster,
+                at: judge.context.now())
+            #expect(
+                try await judge.askForApproval(of: write, WriteVerdict(.approvalNeeded), existing: nil).task
+                    == task.key.name)
+        }
+    }
+
     @Test("a refused uninstall deletes nothing and keeps the record, although Helm goes on")
     func uninstall() async throws {
         let destructive: @Sendable (inout GuardPolicySpec) -> Void = {
