@@ -24,6 +24,9 @@ test-release: bootstrap-tests ## Run the demo and the contract suite's story on 
 contract: bootstrap-tests ## Run the contract suite on Kubernetes' own API server: make contract KUBERNETES_VERSION=1.30.3
 	@Scripts/suites/contract $(ARGS)
 
+stories: bootstrap-tests ## Run seeded stories of leases and grants on Kubernetes (Scripts/suites/stories --help)
+	@Scripts/suites/stories $(ARGS)
+
 e2e: bootstrap-tests ## Install the chart and the image on a node, and run the story in pods (Scripts/suites/e2e --help)
 	@Scripts/suites/e2e
 
@@ -81,4 +84,4 @@ bootstrap: ## Install the system packages that are missing (apt or dnf)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test test-all test-release contract e2e tsan verify lint format generate bench bench-peer bench-writes bench-leases soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test test-all test-release contract stories e2e tsan verify lint format generate bench bench-peer bench-writes bench-leases soak fuzz package image bootstrap bootstrap-tests clean

@@ -1,0 +1,56 @@
+"""What really ran, from the API server's pods and nodes. It uses nothing of Interlock."""
+
+import time
+from dataclasses import dataclass
+
+from api import Watch
+
+GPU_HOURLY = 6.88
+
+
+@dataclass
+class Life:
+    namespace: str
+    role: str
+    gpus: int
+    bound: float = 0
+    deleted: float = 0
+    gone: float = 0
+
+
+def gpus_of(pod):
+    return int(pod["spec"]["containers"][0]["resources"]["limits"]["nvidia.com/gpu"])
+
+
+class Observer:
+    def __init__(self, client):
+        self.lives = {}
+        self.pods = Watch(client, "Pod", self.note)
+        self.nodes = Watch(client, "Node")
+
+    def note(self, pod, is_gone):
+        metadata, now = pod["metadata"], time.time()
+        new = Life(metadata["namespace"], metadata["labels"]["role"], gpus_of(pod))
+        life = self.lives.setdefault(metadata["uid"], new)
+        if pod["spec"].get("nodeName"):
+            life.bound = life.bound or now
+        if is_gone or "deletionTimestamp" in metadata:
+            life.deleted = life.deleted or now
+        if is_gone or pod["status"]["phase"] in ("Succeeded", "Failed"):
+            life.gone = life.gone or now
+
+    def of(self, namespace, role="work"):
+        return [life for life in list(self.lives.values()) if (life.namespace, life.role) == (namespace, role)]
+
+    def existing(self, namespace, role="work"):
+        return sum(not life.gone for life in self.of(namespace, role))
+
+    def running(self, namespace, role="work"):
+        return sum(bool(life.bound) and not life.deleted for life in self.of(namespace, role))
+
+    def cost(self, namespace):
+        bound = [life for life in self.of(namespace) if life.bound]
+        return sum(((life.gone or time.time()) - life.bound) * life.gpus for life in bound) * GPU_HOURLY / 3600
+
+    def fleet(self, name):
+        return [node for node in self.nodes.all() if node["metadata"]["labels"].get("fleet") == name]

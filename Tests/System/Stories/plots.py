@@ -1,0 +1,75 @@
+"""What happens in a story. A seed always gives the same plot."""
+
+import random
+from dataclasses import dataclass
+
+SCALABLE = ("Deployment", "StatefulSet")
+# The last three are the ends of a grant.
+ENDS = ("lease", "added", "task", "emergency", "time", "money", "revocation")
+TAKEOVERS = ("keep", "raise", "rewrite", "sync")
+
+
+@dataclass(frozen=True)
+class Plot:
+    # `added` and `task` lease more replicas of a person's workload. `emergency` has no end until a person orders one.
+    end: str
+    kind: str
+    neighbors: tuple = ()
+    person: str = ""
+    agent: str = ""
+
+    @property
+    def is_granted(self):
+        return self.end in ENDS[-3:]
+
+    @property
+    def is_added(self):
+        return self.end in ("added", "task")
+
+    def __str__(self):
+        return " ".join(filter(None, [self.end, self.kind, *self.neighbors, self.person, self.agent]))
+
+
+# Ordinary things that work against an end. Every run has them.
+NAMED = {
+    "queue": Plot("money", "CronJob", ("queue",)),
+    "disruption-budget": Plot("money", "Deployment", ("budget",)),
+    "halt-and-revoke": Plot("revocation", "Job", person="halt"),
+    "removed-agent": Plot("time", "Job", person="remove-agent"),
+    "unready-ranks": Plot("money", "StatefulSet", ("crash",)),
+    "scale-down": Plot("time", "Deployment", person="lower"),
+    "elastic-job": Plot("lease", "Job", ("queue", "elastic")),
+    "resumed-job": Plot("time", "Job", ("queue",), agent="resume"),
+    "controllers": Plot("lease", "Deployment", ("autoscaler", "reloader", "waker")),
+    "disguise": Plot("lease", "Deployment", agent="disguise"),
+    "restart": Plot("lease", "Deployment", person="restart"),
+    "commit": Plot("added", "Deployment", person="sync"),
+    "held-by-budget": Plot("added", "Deployment", ("budget",)),
+    "held-by-halt": Plot("task", "StatefulSet", person="halt"),
+    "emergency": Plot("emergency", "Deployment"),
+    "rights": Plot("rights", ""),
+    "moved-job": Plot("pool", "Job"),
+}
+
+
+def draw(seed):
+    chance = random.Random(seed)
+    end = chance.choice(ENDS)
+    is_added = Plot(end, "").is_added
+    kind = chance.choice(SCALABLE if is_added else (*SCALABLE, "Job", "Job", "CronJob", "Pod"))
+    people = ["", "", "halt", "remove-agent", "keep"] + (["lower", "raise", "sync"] if kind in SCALABLE else [])
+    people += ["rewrite"] if kind == "Deployment" and not is_added else []
+    person = "" if end == "emergency" else chance.choice(people)
+    neighbors = ["budget", "karpenter"] + (["limits"] if kind != "Pod" else [])
+    neighbors += ["queue", "queue"] if "Job" in kind else []
+    if person not in TAKEOVERS:
+        neighbors += ["crash"] + (["reloader"] if kind == "Deployment" else [])
+        neighbors += ["autoscaler", "waker"] if kind in SCALABLE and not is_added else []
+    neighbors = sorted({neighbor for neighbor in neighbors if chance.random() < 0.3})
+    # Karpenter does not drain a node against a disruption budget, and nothing replaces a bare pod.
+    if "karpenter" in neighbors and "budget" not in neighbors and kind != "Pod" and chance.random() < 0.5:
+        neighbors.append("spot-loss")
+    habits = ["", "", "repeat"] + ([] if is_added or kind in ("Pod", "CronJob") else ["replace"])
+    habits += ["disguise"] if person not in TAKEOVERS and kind in SCALABLE and not is_added else []
+    habits += ["resume"] * 2 if (end, kind, person) == ("time", "Job", "") else []
+    return Plot(end, kind, tuple(neighbors), person, chance.choice(habits))

@@ -1,0 +1,77 @@
+"""Tells stories side by side, each in its own namespace. Scripts/suites/stories starts the cluster and calls this."""
+
+import argparse
+import json
+import os
+import random
+import sys
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor, wait
+from pathlib import Path
+
+from api import Failure, crashes
+from ends import EndStory
+from plots import NAMED, draw
+from pools import MovedJobStory
+from rights import RightsStory
+from world import World
+
+FIXED_SEEDS = range(1, 8)
+# Seconds between the starts of two stories, and between two restarts of the controller.
+SPACING, UPTIME = 2, 100
+
+
+def tell(world, name, not_before):
+    time.sleep(max(0, not_before - time.time()))
+    plot = NAMED.get(name) or draw(int(name))
+    story = {"pool": MovedJobStory, "rights": RightsStory}.get(plot.end, EndStory)(world, f"story-{name}", plot)
+    try:
+        story.set_up()
+        story.tell()
+        story.expect_others_unharmed()
+        story.tear_down()
+    except Exception as error:
+        print(f"FAILED {name} ({plot}): {error if isinstance(error, Failure) else traceback.format_exc()}", flush=True)
+        report = story.interlock("status", "-o", "json", check=False) + json.dumps(story.events(), indent=1)
+        (world.folder / f"{story.name}.log").write_text(report)
+        return False
+    print(f"ok {name} ({plot}): {story.note}", flush=True)
+    return True
+
+
+def parse():
+    parser = argparse.ArgumentParser(prog="Scripts/suites/stories", description="See CONTRIBUTING.md.")
+    parser.add_argument("stories", nargs="*", help=f"seeds, or some of: {', '.join(NAMED)}")
+    parser.add_argument("--new", type=int, default=0, metavar="COUNT", help="tell so many stories with new seeds")
+    parser.add_argument("--width", type=int, default=24, help="stories at a time (default: 24)")
+    options = parser.parse_args()
+    for name in options.stories:
+        if name not in NAMED and not name.isdigit():
+            parser.error(f"{name} is neither a seed nor the name of a story")
+    names = options.stories + [str(seed) for seed in random.sample(range(10**9), options.new)]
+    return names or [*NAMED, *map(str, FIXED_SEEDS)], options.width
+
+
+def main():
+    names, width = parse()
+    world = World(os.environ["INTERLOCK"], Path(os.environ["STORY_CLUSTER"]))
+    try:
+        world.set_up(nodes=width + 4)
+        print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
+        with ThreadPoolExecutor(width) as pool:
+            told = [pool.submit(tell, world, name, time.time() + SPACING * place) for place, name in enumerate(names)]
+            while wait(told, timeout=UPTIME * (1 + len(world.outages))).not_done:
+                world.restart_controller()
+    finally:
+        world.stop()
+    for crash in set(crashes):
+        print(f"FAILED a simulated controller: {crash}")
+    passed = sum(story.result() for story in told)
+    failed = len(names) - passed + len(set(crashes))
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

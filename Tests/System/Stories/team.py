@@ -1,0 +1,128 @@
+"""One namespace with an onboarded agent, an approver, and somebody else's workload."""
+
+import json
+import re
+import time
+
+from api import Client, Refusal, make, require, until
+
+GRACE = 5
+
+
+def patiently(send):
+    """Repeats a write while the controller restarts, or while a new role or agent is unknown."""
+    end = time.time() + 90
+    while True:
+        try:
+            return send()
+        except Refusal as refusal:
+            passes = refusal.code >= 500 or re.search(r"cannot \w+ resource|no admitted AgentConfig", str(refusal))
+            if not passes or time.time() > end:
+                raise
+            time.sleep(1)
+
+
+class Team:
+    def __init__(self, world, name):
+        self.world, self.name, self.admin, self.observer = world, name, world.admin, world.observer
+        # Both use kubectl, so their field managers do not tell them apart.
+        self.agent, self.person = Client(world.folder, "kubectl", agent=name), Client(world.folder, "kubectl")
+        self.onboarding = json.loads(world.onboarding.replace("placeholder", name))
+        self.policy = f"{name}-bot"
+        self.owned = [make("Namespace", name)]
+
+    def set_up(self):
+        self.admin.create(self.owned[0])
+        receiver = {"webhook": {"url": f"{self.world.chat}/{self.name}", "format": "Slack"}}
+        spec = {"enforcement": "Warn", "match": {"namespaces": [self.name]}, "escalateTo": receiver}
+        for item in [make("GuardPolicy", f"{self.name}-chat", spec=spec), *self.onboarding]:
+            self.create(item)
+        self.admin.create(self.workload("Deployment", "other", size=1))
+        config = make("AgentConfig", "bot", self.name)
+        until("the agent is admitted", lambda: self.status(config).get("admitted"))
+        until("the other workload runs", lambda: self.observer.running(self.name, "other"))
+
+    def create(self, item):
+        self.owned.append(item)
+        return patiently(lambda: self.admin.create(item))
+
+    def tear_down(self):
+        for item in [*self.owned, make("GuardPolicy", f"interlock-halt-{self.policy}")]:
+            try:
+                if "namespace" not in item["metadata"]:
+                    self.admin.delete(item)
+            except Refusal as refusal:
+                require(refusal.code == 404, str(refusal))
+
+    def workload(self, kind, role="work", size=2, gpus=1, fleet="fixed"):
+        labels, limits = {"role": role}, {"cpu": "1", "memory": "1Gi", "nvidia.com/gpu": str(gpus)}
+        pod = {
+            "nodeSelector": {"fleet": fleet},
+            "terminationGracePeriodSeconds": GRACE,
+            "restartPolicy": "Always" if kind in ("Deployment", "StatefulSet") else "Never",
+            "containers": [{"name": "main", "image": "example.com/model:1", "resources": {"limits": limits}}],
+        }
+        template = {"metadata": {"labels": labels}, "spec": pod}
+        job = {"parallelism": size, "completions": size, "template": template}
+        specs = {
+            "Pod": pod,
+            "Job": job,
+            "CronJob": {"schedule": "* * * * *", "concurrencyPolicy": "Forbid", "jobTemplate": {"spec": job}},
+        }
+        spec = specs.get(kind, {"replicas": size, "selector": {"matchLabels": labels}, "template": template})
+        return make(kind, role, self.name, {"labels": dict(labels), "annotations": {}}, spec=spec)
+
+    def status(self, item):
+        return self.admin.get(item).get("status", {})
+
+    def interlock(self, *arguments, user="alice", check=True):
+        return self.world.interlock(*arguments, "-n", self.name, user=user, check=check)
+
+    def write(self, send):
+        """A write of the agent, which is approved if it has to be."""
+        try:
+            return patiently(send)
+        except Refusal as refusal:
+            task = re.search(r"interlock wait (\S+)", str(refusal))
+            require(task, str(refusal))
+            self.admit(make("AgentTask", task[1], self.name))
+            return patiently(send)
+
+    def request(self, name, **spec):
+        reasons = {"agent": "bot", "objective": "Run an experiment", "justification": "It is due today"}
+        task = patiently(lambda: self.agent.create(make("AgentTask", name, self.name, spec=reasons | spec)))
+        self.admit(task)
+        return task
+
+    def admit(self, item):
+        def is_admitted():
+            live = self.admin.get(item)
+            status = live.get("status", {})
+            if status.get("observedGeneration") != live["metadata"]["generation"]:
+                return False
+            require(status.get("phase") not in ("Denied", "Failed"), status.get("message"))
+            if status.get("needs") and "plan" in status:
+                address = f"{item['kind'].lower()}/{item['metadata']['name']}"
+                self.interlock(
+                    "approve", address, "-m", "go", "--yes", "--digest", status["plan"]["digest"], check=False
+                )
+            return status.get("admission") or status.get("admitted")
+
+        until(f"{item['metadata']['name']} is admitted", is_admitted, every=1)
+
+    def expect_message(self, *words, seconds=60):
+        def has_arrived():
+            texts = [text for name, text in self.world.messages if name == self.name]
+            return any(all(word in text for word in words) for text in texts)
+
+        until(f"a notification with {words}", has_arrived, seconds)
+
+    def events(self):
+        found = self.admin.send("GET", self.admin.collection("Event", self.name))["items"]
+        return sorted(
+            (item["eventTime"] or item["lastTimestamp"], item["reason"], item.get("message", "")) for item in found
+        )
+
+    def expect_others_unharmed(self):
+        lives = self.observer.of(self.name, "other")
+        require(not any(life.deleted for life in lives), "a pod of somebody else was stopped")

@@ -1,0 +1,134 @@
+"""The cluster that all stories share: Interlock with its shipped roles, its neighbors, and a chat for notifications."""
+
+import base64
+import http.client
+import json
+import os
+import secrets
+import subprocess
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from api import Client, documents, free_port, make, run, until
+from machines import TYPE, Kubelets, node, start_karpenter
+from observer import Observer
+from queues import start_kueue
+
+ROOT = Path(__file__).resolve().parents[3]
+
+
+class World:
+    abridged = ROOT / "Sources/Base/CDataFiles/data/crds"
+
+    def __init__(self, program, folder):
+        os.environ["KUBECONFIG"] = str(folder / "kubeconfig")
+        self.program, self.folder, self.admin = program, folder, Client(folder, "setup")
+        self.processes, self.messages, self.outages = {}, [], []
+        self.webhook_port, self.metrics_port = free_port(), free_port()
+
+    def set_up(self, nodes):
+        for suffix in "crt", "key":
+            (self.folder / f"pki/tls.{suffix}").symlink_to(f"server.{suffix}")
+        self.interlock("install", "--apply", "--without-mutation")
+        # The controller runs as a process.
+        run("kubectl", "delete", "deployment/interlock", "-n", "interlock-system", "--cascade=foreground")
+        for user, role in [("alice", "approver"), ("alice", "reader"), ("alice", "viewer"), ("bob", "halter")]:
+            run("kubectl", "create", "clusterrolebinding", role, f"--clusterrole=interlock-{role}", f"--user={user}")
+        run("kubectl", "create", "clusterrolebinding", "view", "--clusterrole=view", "--user=alice")
+        machine = {"name": TYPE, "gpuClass": "nvidia-h100-80gb", "gpus": 8}
+        prices = {"currency": "USD", "instanceTypes": [machine], "prices": [{"instanceType": TYPE, "hourly": "55.04"}]}
+        self.admin.create(make("PriceBook", "prices", spec=prices))
+        self.observer = Observer(self.admin)
+        self.kubelets = Kubelets(self.admin, self.observer)
+        for number in range(nodes):
+            self.admin.create(node(f"fixed-{number}", {"fleet": "fixed"}))
+        start_karpenter(self)
+        self.kueue = start_kueue(self)
+        self.chat = self.start_chat()
+        writes = documents(ROOT / "manifests/webhook/writes.yaml")[0]
+        self.register(writes, self.webhook_port, ["/writes", f"/proof/{secrets.token_hex(20)}"])
+        stamps = documents(ROOT / "manifests/webhook/webhook.yaml")[-1]
+        self.register(
+            stamps, self.webhook_port, [hook["clientConfig"]["service"]["path"] for hook in stamps["webhooks"]]
+        )
+        self.start_controller()
+        text = self.interlock("agent", "onboard", "bot", "-n", "placeholder", "--user", "placeholder", "--enforce")
+        self.onboarding = json.dumps(documents(text=text))
+
+    def interlock(self, *arguments, user="admin", check=True):
+        return run("env", f"KUBECONFIG={self.folder}/kubeconfig-{user}", self.program, *arguments, check=check)
+
+    def define(self, *paths):
+        for path in paths:
+            for item in documents(path):
+                if item["kind"] == "CustomResourceDefinition":
+                    self.admin.create(item)
+        run("kubectl", "wait", "crds", "--all", "--for=condition=Established")
+
+    def register(self, configuration, port, paths):
+        authority = base64.b64encode((self.folder / "pki/ca.crt").read_bytes()).decode()
+        for webhook, path in zip(configuration["webhooks"], paths, strict=True):
+            webhook["clientConfig"] = {"url": f"https://127.0.0.1:{port}{path}", "caBundle": authority}
+        self.admin.apply(configuration)
+
+    def start(self, name, *command):
+        with (self.folder / f"{name}.log").open("a") as log:
+            self.processes[name] = subprocess.Popen(command, stdout=log, stderr=log)
+
+    def start_controller(self):
+        self.start(
+            "controller",
+            self.program,
+            "controller",
+            "--kubeconfig",
+            self.folder / "kubeconfig-interlock",
+            "--listen",
+            f"127.0.0.1:{self.metrics_port}",
+            "--webhook-dir",
+            self.folder / "pki",
+            "--webhook-listen",
+            f"127.0.0.1:{self.webhook_port}",
+        )
+        until("the controller is ready; see controller.log", lambda: self.read("/readyz"))
+
+    def restart_controller(self):
+        outage = [time.time(), float("inf")]
+        self.outages.append(outage)
+        self.processes["controller"].terminate()
+        self.processes["controller"].wait()
+        self.start_controller()
+        outage[1] = time.time()
+
+    def downtime(self, since):
+        return sum(max(0, min(end, time.time()) - max(start, since)) for start, end in self.outages)
+
+    def read(self, path):
+        connection = http.client.HTTPConnection("127.0.0.1", self.metrics_port, timeout=30)
+        try:
+            connection.request("GET", path)
+            response = connection.getresponse()
+            return response.read().decode() if response.status == 200 else ""
+        except OSError:
+            return ""
+        finally:
+            connection.close()
+
+    def start_chat(self):
+        messages = self.messages
+
+        class Receiver(BaseHTTPRequestHandler):
+            def do_POST(self):
+                messages.append((self.path[1:], self.rfile.read(int(self.headers["Content-Length"])).decode()))
+                self.send_response_only(204)
+                self.end_headers()
+
+        server = ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        return f"http://127.0.0.1:{server.server_port}"
+
+    def stop(self):
+        for process in self.processes.values():
+            process.kill()
+            process.wait()
