@@ -142,10 +142,12 @@ final class WriteEndpoint: Sendable {
                 ?? WriteAnswer(refusal: WebhookProbeRequest.answer)
         }
         let judge = judge(through: lead?.client)
+        // After its timeout, the API server tells the agent neither why nor what to do, and fails even an audited write.
         let answer: WriteAnswer? =
-            if let lead { try? await lead.term.perform { await judge.answer(review) } } else {
-                await judge.answer(review)
-            }
+            await Waiting.atMost(Self.timeout - .seconds(1)) { () -> WriteAnswer? in
+                guard let lead else { return await judge.answer(review) }
+                return try? await lead.term.perform { await judge.answer(review) }
+            } ?? undecided(review, because: "the API server has not answered the controller's requests in time")
         // Check the term again. A write that reserves nothing never passes the client's fence, and a new leader may
         // have seen a halt by now.
         return lead?.term.isValid != false && state.withLock { $0.phase != .closed } ? answer : nil

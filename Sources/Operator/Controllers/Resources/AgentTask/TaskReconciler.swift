@@ -28,7 +28,10 @@ struct TaskReconciler: Reconciler {
         BreakGlassReviewer(context: context, approvals: approvals, admission: admission)
     }
     func targets(of task: AgentTask) -> TargetAccess {
-        TargetAccess(task: task.key, context: context, marksTargets: marksTargets, dryRuns: dryRuns)
+        TargetAccess(
+            task: task.key, context: context, marksTargets: marksTargets, dryRuns: dryRuns,
+            hadAccess: marksTargets && task.status.phase == .awaitingApproval
+                && task.status.observedGeneration == task.metadata.generation)
     }
 
     /// The new status of a task, and when to reconcile it again.

@@ -15,7 +15,9 @@ extension TargetAccess {
         let source = ClusterTargets(access: self)
         while true {
             do { return try plan(TargetPlanner(source: source)) } catch let question as ClusterTargets.Question {
-                await question.read()
+                if let status = await question.read() as? Status, hadAccess, status.isMissingRight {
+                    throw LostAccess(message: status.message)
+                }
             }
         }
     }
@@ -25,7 +27,8 @@ extension TargetAccess {
 struct ClusterTargets: TargetSource, ClusterTargetSource {
     /// Thrown for what has not been read yet.
     fileprivate struct Question: Error {
-        let read: @Sendable () async -> Void
+        /// Returns the error that the planner will get.
+        let read: @Sendable () async -> (any Error)?
     }
 
     private final class Answers<Key: Hashable & Sendable, Value: Sendable>: Sendable {
@@ -37,6 +40,8 @@ struct ClusterTargets: TargetSource, ClusterTargetSource {
                 let result: Result<Value, any Error>
                 do { result = .success(try await read()) } catch { result = .failure(error) }
                 known.withLock { $0[key] = result }
+                if case .failure(let error) = result { return error }
+                return nil
             }
         }
     }

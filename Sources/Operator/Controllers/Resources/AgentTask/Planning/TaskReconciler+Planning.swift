@@ -14,6 +14,12 @@ extension TaskReconciler {
         do {
             try context.cluster.requireOwnKinds()
             return try await decide(task, &status, after: earlier, now: now)
+        } catch let lost as TargetAccess.LostAccess {
+            status = earlier
+            status.hold(
+                in: .awaitingApproval, because: "the controller has lost a permission (\(lost.message))",
+                needs: earlier.needs, generation: task.metadata.generation, at: now)
+            return Update(status: status, outcome: .after(renewalInterval))
         } catch let reason as NotReady {
             // The plan that approvers have seen stays, with their approvals.
             if earlier.phase == .awaitingApproval, task.status.observedGeneration == task.metadata.generation {

@@ -14,6 +14,13 @@ struct TargetAccess: Sendable {
     let marksTargets: Bool
     /// Dry runs that are not repeated. New ones are added.
     var dryRuns: DryRuns?
+    /// Whether a missing permission throws `LostAccess` instead of denying the plan. An API server that is starting answers 403
+    /// until it has read the roles, and a denial would discard the approvals.
+    var hadAccess: Bool = false
+
+    struct LostAccess: Error {
+        let message: String
+    }
 
     func reference(to target: ChangeTarget) async throws -> ResourceReference {
         let key = ObjectKey(namespace: task.namespace, name: target.name)
@@ -138,6 +145,7 @@ struct TargetAccess: Sendable {
             return .rejected(
                 "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
         case .notFound where live != nil: return .outdated
+        case .forbidden where hadAccess && status.isMissingRight: throw status
         // A denial by an admission policy or a webhook is not an RBAC problem, so do not suggest a role.
         case .forbidden where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
             return .rejected(rejection)
