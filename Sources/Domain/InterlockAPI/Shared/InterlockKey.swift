@@ -33,6 +33,12 @@ public enum InterlockKey {
     package static let lease: String = "interlock.dev/lease"
     /// On a workload: a person has taken it over, so no lease, grant or budget ends it.
     package static let keep: String = "interlock.dev/keep"
+    /// On a Workload of Kueue: Interlock has deactivated it at the end of a lease or grant.
+    package static let deactivated: String = "interlock.dev/deactivated"
+    /// On a halted GuardPolicy: the workloads that `interlock halt --end-workloads` ends.
+    package static let endWorkloads: String = "interlock.dev/end-workloads"
+    /// On a NodePool: Interlock created it with the default that only empty nodes are consolidated.
+    package static let sparesBusyNodes: String = "interlock.dev/spares-busy-nodes"
     /// On a GuardPolicy: why it was halted. Only for people: nothing proves it, and no decision depends on it.
     public static let haltReason = "interlock.dev/halt-reason"
     /// On a GuardPolicy: who halted it, as this person wrote it.

@@ -70,6 +70,18 @@ struct KarpenterProviderTests {
         #expect(try CapacityFixture.manifest(of: desired(pool)) == expected)
     }
 
+    @Test("a new NodePool consolidates only empty nodes, and an earlier one keeps its default")
+    func consolidation() throws {
+        func manifest(over target: JSONValue?) throws -> JSONValue {
+            try CapacityFixture.manifest(
+                of: desired(CapacityFixture.karpenter { $0.provider.karpenter?.sizing = .limits }, target: target))
+        }
+        var created = try manifest(over: nil)
+        #expect(try manifest(over: created)[path: "spec", "disruption", "consolidationPolicy"] == "WhenEmpty")
+        created["metadata"]?["annotations"]?[InterlockKey.sparesBusyNodes] = nil
+        #expect(try manifest(over: created)[path: "spec", "disruption"] == nil)
+    }
+
     @Test("fields that the pool does not set are left to Karpenter and other managers")
     func sparse() throws {
         let spec = try CapacityFixture.manifest(of: desired(CapacityFixture.karpenter()))["spec"]
@@ -82,11 +94,13 @@ struct KarpenterProviderTests {
             ])
     }
 
+    private static let whenEmpty = #""disruption": {"consolidationPolicy": "WhenEmpty", "consolidateAfter": "0s"}"#
+
     @Test(
         "the size is a limit for nodes and GPUs, and is fixed only with the sizing Static",
         arguments: [
-            (KarpenterPool().sizing, true, #"{"limits": {"nodes": "3", "nvidia.com/gpu": "24"}}"#),
-            (.limits, false, #"{"limits": {"nodes": "3", "nvidia.com/gpu": "24"}}"#),
+            (KarpenterPool().sizing, true, #"{"limits": {"nodes": "3", "nvidia.com/gpu": "24"}, \#(whenEmpty)}"#),
+            (.limits, false, #"{"limits": {"nodes": "3", "nvidia.com/gpu": "24"}, \#(whenEmpty)}"#),
             (.fixed, true, #"{"replicas": 3, "limits": {"nodes": "3"}}"#),
         ])
     func sizing(sizing: KarpenterSizing, isStatic: Bool, expected: String) throws {

@@ -31,6 +31,7 @@ struct LostWorkTests {
         var nodes: [String: [JSONValue]]
         var elsewhere: [JSONValue] = []
         var budgets: [JSONValue] = []
+        var jobs: [JSONValue] = []
         var protected: Set<String> = []
         var created = Timestamp(seconds: 0)
         var terms = RemovalTerms()
@@ -48,7 +49,7 @@ struct LostWorkTests {
 
         var pods: [String: NodePods] {
             nodes.mapValues { NodePods.known($0.compactMap { NodePod($0, budgets: budgets, at: now) }) }
-                .completingGroups(with: elsewhere.compactMap { NodePod($0, budgets: [], at: now) })
+                .dated(by: jobs).completingGroups(with: elsewhere.compactMap { NodePod($0, budgets: [], at: now) })
         }
 
         func sized(_ size: Int) -> GPUNodePoolSpec {
@@ -173,6 +174,21 @@ struct LostWorkTests {
             at: Self.now + .seconds(18), size: 0, leasedSince: Self.now + .seconds(-162), notice: .seconds(18),
             cause: DrainCause("the lease ends", remedy: "extend it"))
         #expect(pool.leaving(to: 1).map(\.drainAt) == [Self.now + .seconds(notice)])
+    }
+
+    @Test("a Job that is older than the lease stays, although it has moved to a new node and loses less")
+    func movedJob() {
+        var pool = Pool(nodes: [
+            "a": [Self.pod("p", of: ("Job", "train"), hours: 0)], "b": [Self.pod("q", of: ("Job", "sweep"))],
+        ])
+        pool.jobs = [["metadata": ["uid": "train"], "status": ["startTime": (Self.now + .seconds(-200_000)).json]]]
+        pool.created = Self.now + .seconds(-3_700)
+        pool.terms.foreseen = ForeseenEnd(
+            at: Self.now + .seconds(18), size: 1, leasedSince: Self.now + .seconds(-4_000), notice: .seconds(18),
+            cause: DrainCause("the lease ends", remedy: "extend it"))
+        #expect(pool.leaving(to: 2).map(\.name) == ["b"])
+        pool.terms.foreseen?.size = 0
+        #expect(pool.leaving(to: 2).first { $0.name == "a" }?.drainAt == Self.now + .seconds(900))
     }
 
     @Test("where the provider chooses, the plan of a lease shows the worst case; with Karpenter it stops nothing")

@@ -24,7 +24,14 @@ extension KarpenterProvider {
         } else {
             spec["limits"] = limits(to: nodes, for: pool, observed)
         }
-        if var disruption = karpenter.disruption {
+        // Karpenter's own default evicts running jobs without notice. An existing NodePool keeps the default that it had.
+        let sparesBusyNodes: Bool =
+            !isStatic
+            && observed.target.map { $0[path: "metadata", "annotations", InterlockKey.sparesBusyNodes] != nil } ?? true
+        var annotations: JSONObject = [PoolKey.uid: .string(pool.uid)]
+        if sparesBusyNodes { annotations[InterlockKey.sparesBusyNodes] = "true" }
+        if var disruption = karpenter.disruption ?? (sparesBusyNodes ? KarpenterDisruption() : nil) {
+            if sparesBusyNodes { disruption.consolidationPolicy = disruption.consolidationPolicy ?? .whenEmpty }
             // Karpenter's schema requires this field with any other field of disruption. The value is Karpenter's
             // default.
             disruption.consolidateAfter = disruption.consolidateAfter ?? "0s"
@@ -41,7 +48,7 @@ extension KarpenterProvider {
             "apiVersion": .string(ResourceKind.nodePool.apiVersion), "kind": .string(ResourceKind.nodePool.kind),
             "metadata": [
                 "name": .string(name(of: pool)), "labels": .object(Self.poolLabels(of: pool.key)),
-                "annotations": [PoolKey.uid: .string(pool.uid)],
+                "annotations": .object(annotations),
             ],
             "spec": .object(spec),
         ]

@@ -34,7 +34,7 @@ struct DrainNotice: Sendable {
         // A provider that chooses its nodes does not report their age in every case.
         return (machine.isCreated(since: since) || !spec.isDrainedByInterlock)
             && work.owner.namespace == terms.namespace
-            && work.started.map { $0 >= since.withoutFraction } ?? spec.isDrainedByInterlock
+            && work.begun.map { $0 >= since.withoutFraction } ?? spec.isDrainedByInterlock
     }
 
     /// Starts the notice again if work has arrived that did not get it.

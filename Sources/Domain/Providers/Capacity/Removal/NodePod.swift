@@ -14,6 +14,10 @@ public struct NodePod: Sendable, Hashable {
     let priority: Int
     let started: Timestamp?
     let owner: WorkOwner
+    /// The UID of the object that replaces it.
+    let controller: String?
+    /// When that object started, if it is a job and was read. A pod on a replacement node is younger than its work.
+    var jobStarted: Timestamp?
     /// The PodDisruptionBudget that its eviction counts against; nil if there is none.
     private(set) var budget: Budget?
     /// All running pods of its job or pod group; nil if it stops alone, or they were not read.
@@ -46,6 +50,7 @@ public struct NodePod: Sendable, Hashable {
         priority = Int(clamping: pod[path: "spec", "priority"]?.integerValue ?? 0)
         started = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         owner = WorkOwner(of: pod)
+        controller = pod.owners.first(where: \.isController)?.uid
         if metadata?["deletionTimestamp"] != nil {
             obstacle = nil
         } else if Self.isProtected(pod, at: now) {

@@ -63,14 +63,20 @@ struct RemovalOrder: Sendable {
     func sorted(with pods: [String: NodePods], after earlier: [String: LeavingNode], isSettled: Bool = false)
         -> [Fleet.Machine]
     {
+        // If older work runs on a new node, that node may replace a lost one, and its age does not show whose it is.
+        let hasMovedWork: Bool = machines.contains {
+            origins[$0.uid] == .leased && seniority(of: $0.pods(in: pods)) > 0
+        }
         let candidates = machines.map { machine in
+            var origin: Origin = origins[machine.uid] ?? .admitted
+            if hasMovedWork, origin == .admitted, terms.leasedSince.map(machine.isCreated) == true { origin = .leased }
             let (pods, before) = (machine.pods(in: pods), earlier[machine.uid])
             let (wasChosen, isEvictable) = (before?.isChosen == true, machine.obstacle(among: pods) == nil)
-            let standing = [
+            let standing: [Int] = [
                 isSettled && wasChosen ? 0 : 1, machine.isFree(pods) ? 0 : 1,
                 before?.noticeUntil.map { Int(clamping: $0.microseconds) } ?? .max,
                 isEvictable && terms.approval.covers(machine, pods) ? 0 : 1,
-                (origins[machine.uid] ?? .admitted).rawValue, wasChosen ? 0 : 1, isEvictable ? 0 : 1,
+                origin.rawValue, origin == .leased ? seniority(of: pods) : 0, wasChosen ? 0 : 1, isEvictable ? 0 : 1,
             ]
             return Candidate(machine: machine, work: pods.work, standing: standing)
         }
@@ -78,6 +84,12 @@ struct RemovalOrder: Sendable {
         // A job that loses one node is lost on all, so its other nodes cost nothing more.
         let lost = first.removeSurplus(over: size).flatMap { $0.pods(in: pods).pods }.map(\.owner)
         return rank(candidates, lost: Set(lost))
+    }
+
+    /// By how many seconds the oldest job on a node is older than the lease that ends.
+    private func seniority(of pods: NodePods) -> Int {
+        guard let since = terms.leasedSince, let begun = pods.pods.compactMap(\.jobStarted).min() else { return 0 }
+        return max(0, Int(clamping: (since.withoutFraction - begun).components.seconds))
     }
 
     /// A job on several nodes frees as many of them as must go, so its loss is shared among that many.

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The pods of one owner that lose their work in a drain.
@@ -18,6 +19,9 @@ struct Work: Sendable {
 
     var gpus: Int { pods.reduce(0) { $0 + $1.gpus } }
     var started: Timestamp? { pods.compactMap(\.started).min() }
+
+    /// Including the time on nodes that it has lost.
+    var begun: Timestamp? { pods.flatMap { [$0.started, $0.jobStarted] }.compactMap(\.self).min() }
 
     /// Whether it consists of replicas without GPUs, such as the cluster's own services. Their controller starts them again.
     var isIncidental: Bool { !owner.stopsAsWhole && owner.kind != "Pod" && gpus == 0 }
@@ -70,6 +74,25 @@ struct Loss: Sendable, Hashable, Comparable {
 }
 
 extension [String: NodePods] {
+    /// The same nodes, whose pods now know when their jobs started.
+    ///
+    /// - Parameter jobs: objects that own pods. The time that one has waited in a queue does not count.
+    package func dated(by jobs: [JSONValue]) -> [String: NodePods] {
+        var starts: [String?: Timestamp] = [:]
+        for job in jobs {
+            guard let uid = job[path: "metadata", "uid"]?.stringValue else { continue }
+            let time: JSONValue? = job[path: "status", "startTime"] ?? job[path: "metadata", "creationTimestamp"]
+            starts[uid] = time?.stringValue.flatMap(Timestamp.init(parsing:))
+        }
+        return mapValues { node in
+            guard case .known(var pods) = node else { return node }
+            for index in pods.indices where pods[index].owner.stopsAsWhole {
+                pods[index].jobStarted = starts[pods[index].controller]
+            }
+            return .known(pods)
+        }
+    }
+
     /// The same nodes, whose pods now know the other members of their jobs and pod groups.
     ///
     /// - Parameter others: the results of `GroupQuery`, without pods that are not bound to a node.

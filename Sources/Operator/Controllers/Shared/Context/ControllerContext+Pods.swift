@@ -10,12 +10,18 @@ extension ControllerContext {
     func pods(onNodes nodes: Set<String>, at now: Timestamp) async throws -> [String: NodePods] {
         var found: [String: NodePods] = [:]
         var budgets: [String: [JSONValue]] = [:]
+        var owners: Set<OwnerKind> = []
         for node in nodes.sorted() {
             let prices = cluster.prices(at: now)
             do {
                 var pods: [NodePod] = []
                 for pod in try await client.pods(onNode: node) where NodePod(pod, budgets: [], at: now) != nil {
                     let namespace = pod[path: "metadata", "namespace"]?.stringValue ?? ""
+                    if let owner = pod.owners.first(where: \.isController), owner.apiVersion != "apps/v1",
+                        owner.apiVersion.wholeMatch(of: #/[a-z][a-z0-9.-]*/v[a-z0-9]+/#) != nil
+                    {
+                        owners.insert(OwnerKind(namespace: namespace, apiVersion: owner.apiVersion, kind: owner.kind))
+                    }
                     if budgets[namespace] == nil {
                         budgets[namespace] = try await client.list(.podDisruptionBudget, in: namespace, labelled: nil)
                     }
@@ -27,7 +33,29 @@ extension ControllerContext {
                 found[node] = .unknown("\(answer)")
             }
         }
-        return try await completingGroups(of: found, at: now)
+        return try await completingGroups(of: found.dated(by: try await objects(of: owners)), at: now)
+    }
+
+    private struct OwnerKind: Hashable {
+        let namespace: String
+        let apiVersion: String
+        let kind: String
+    }
+
+    /// The work of a kind that the controller may not list is as old as its pods.
+    private func objects(of owners: Set<OwnerKind>) async throws -> [JSONValue] {
+        var found: [JSONValue] = []
+        for owner in owners {
+            do {
+                guard let kind = try await client.resourceKind(owner.kind, apiVersion: owner.apiVersion) else {
+                    continue
+                }
+                found += try await client.list(kind, in: owner.namespace, labelled: nil)
+            } catch let answer as Status where (400..<429).contains(answer.code) {
+                continue
+            }
+        }
+        return found
     }
 
     /// Adds the pods that the jobs on these nodes have on other nodes.

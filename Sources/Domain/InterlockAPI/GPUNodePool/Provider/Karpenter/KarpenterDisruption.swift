@@ -7,7 +7,9 @@ public struct KarpenterDisruption: SchemaObject {
     public init() {}
 
     public static let fields: [Field<Self>] = [
-        .optional("consolidationPolicy", \.consolidationPolicy, "Nodes that Karpenter may remove to reduce cost."),
+        .optional(
+            "consolidationPolicy", \.consolidationPolicy,
+            "Nodes that Karpenter may remove to reduce cost. Default for a new NodePool: WhenEmpty."),
         .optional(
             "consolidateAfter", \.consolidateAfter,
             "How long Karpenter waits before it removes such a node: a time such as 10m, or Never.", .maximumLength(32)),
