@@ -327,7 +327,7 @@ chart_admission_settings() {
     setting() { of_kind ValidatingAdmissionPolicy "{.spec.variables[?(@.name=='$1')].expression}" <"$work/settings.yaml" | tr -d '\n'; }
     same editors '["a: \"b\""]' "$(setting policyEditorGroups)"
     same accounts '["system:serviceaccount:a:b"]' "$(setting syncAccounts)"
-    same keys '["a/b"]["a/b"] ["c"]["c"]' "$(setting foreignAnnotations) $(setting foreignLabels)"
+    same keys '["a/b"]["a/b"]["a/b"] ["c"]["c"]["c"]' "$(setting foreignAnnotations) $(setting foreignLabels)"
     refused syncAccounts render --set 'syncAccounts={alice}'
     refused foreignLabels render --set 'foreignLabels={interlock.dev/pool}'
 }

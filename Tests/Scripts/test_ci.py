@@ -6,7 +6,7 @@ import re
 from project import ROOT, ProjectTest
 
 STAGES = """bootstrap build test check/api suites/browser suites/library suites/packages suites/contract suites/e2e
-    suites/release-build""".split()
+    suites/release-build suites/stories""".split()
 
 
 class Stages(ProjectTest):
@@ -64,7 +64,7 @@ class Stages(ProjectTest):
         self.stand_in("Scripts/test", 'echo "test $*" >>calls')
         self.environment["SECONDS"] = "100000"
         change = ["make verify", "make test", "build", "api", "test --manual", "make demo ARGS=--once", "browser"]
-        change += ["contract 1.34.3"]
+        change += ["stories 1.34.3", "contract 1.34.3"]
         rest = ["test --slow", "contract newest", "packages newest", "packages 1.34.3", "e2e 1.30.3", "library"]
         rest += ["make test-release"]
         self.assertEqual(self.stages(""), sorted(change))

@@ -2717,6 +2717,11 @@ spec:
                     type: string
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                  unsettled:
+                    description: Cost after the counted time of pods that have ended since.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
                   hourly:
                     description: Hourly cost of its running pods.
                     type: string
@@ -2785,6 +2790,9 @@ spec:
                     - Revoked
                   revokedBy:
                     description: Approver who revoked it.
+                    type: string
+                  delay:
+                    description: Why its workloads still run, if their end is overdue or postponed.
                     type: string
                   endedAt:
                     description: When its last pod had stopped.
@@ -6205,7 +6213,7 @@ spec:
                         type: object
                         properties:
                           consolidationPolicy:
-                            description: Nodes that Karpenter may remove to reduce cost.
+                            description: 'Nodes that Karpenter may remove to reduce cost. Default for a new NodePool: WhenEmpty.'
                             type: string
                             enum:
                             - WhenEmpty
@@ -6645,7 +6653,7 @@ spec:
                             type: object
                             properties:
                               consolidationPolicy:
-                                description: Nodes that Karpenter may remove to reduce cost.
+                                description: 'Nodes that Karpenter may remove to reduce cost. Default for a new NodePool: WhenEmpty.'
                                 type: string
                                 enum:
                                 - WhenEmpty
@@ -7077,7 +7085,7 @@ spec:
                             type: object
                             properties:
                               consolidationPolicy:
-                                description: Nodes that Karpenter may remove to reduce cost.
+                                description: 'Nodes that Karpenter may remove to reduce cost. Default for a new NodePool: WhenEmpty.'
                                 type: string
                                 enum:
                                 - WhenEmpty
@@ -13403,6 +13411,15 @@ spec:
                     agent:
                       description: Agent that last scaled it up, and is charged for it.
                       type: string
+                    uid:
+                      description: UID of the workload, if the admission knew it.
+                      type: string
+                    released:
+                      description: Whether what agents had added was taken back, or taken over by a person.
+                      type: boolean
+                    user:
+                      description: User of that agent.
+                      type: string
                     task:
                       description: Task that last scaled it up.
                       type: string
@@ -13448,12 +13465,28 @@ spec:
                         created:
                           description: Whether the change created or resumed the workload, so that all of it stops.
                           type: boolean
+                        new:
+                          description: True if the change created the workload, and false if it resumed the workload outside of a grant.
+                          type: boolean
                         marks:
-                          description: Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.
+                          description: Digests of the containers that agents and controllers have given it.
                           type: array
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
+                        sizes:
+                          description: Its last known sizes, by their paths in the spec.
+                          type: object
+                          additionalProperties:
+                            type: integer
+                            format: int64
+                        knownAt:
+                          description: Only a write after this time can be a takeover.
+                          type: string
+                          format: date-time
+                        disguised:
+                          description: Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over.
+                          type: boolean
                     unapproved:
                       description: 'Sizes before the increases since the last approval, latest first. Maximum: 8 entries.'
                       type: array
@@ -13496,7 +13529,7 @@ spec:
                   - running
                 x-kubernetes-list-type: atomic
               leases:
-                description: 'Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.'
+                description: 'Only in the ledger interlock-workloads: the workloads that Interlock will end, is ending, or keeps stopped.'
                 type: array
                 items:
                   type: object
@@ -13546,12 +13579,28 @@ spec:
                         created:
                           description: Whether the change created or resumed the workload, so that all of it stops.
                           type: boolean
+                        new:
+                          description: True if the change created the workload, and false if it resumed the workload outside of a grant.
+                          type: boolean
                         marks:
-                          description: Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.
+                          description: Digests of the containers that agents and controllers have given it.
                           type: array
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
+                        sizes:
+                          description: Its last known sizes, by their paths in the spec.
+                          type: object
+                          additionalProperties:
+                            type: integer
+                            format: int64
+                        knownAt:
+                          description: Only a write after this time can be a takeover.
+                          type: string
+                          format: date-time
+                        disguised:
+                          description: Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over.
+                          type: boolean
                     duration:
                       description: Length of the lease.
                       type: string
@@ -13602,10 +13651,51 @@ spec:
                       description: When Interlock announced the end.
                       type: string
                       format: date-time
-                    endedAt:
-                      description: When the lease ended. The entry is removed an hour later at most.
+                    postponedUntil:
+                      description: End of the notice for an end that 0.4.0 had left blocked.
                       type: string
                       format: date-time
+                    dueAt:
+                      description: When the notice was over.
+                      type: string
+                      format: date-time
+                    cause:
+                      description: Why the end is due.
+                      type: string
+                    revoked:
+                      description: Whether a person has ordered the end, so that no halt holds it.
+                      type: boolean
+                    stoppedAt:
+                      description: When Interlock last stopped it. While this is set, pods that come back are stopped again.
+                      type: string
+                      format: date-time
+                    stops:
+                      description: How often Interlock has stopped it in a row.
+                      type: integer
+                      format: int64
+                    overdueAt:
+                      description: Since when the end is overdue. The message says why.
+                      type: string
+                      format: date-time
+                    endedAt:
+                      description: When its pods were gone, or somebody took it over.
+                      type: string
+                      format: date-time
+                    resumed:
+                      description: Whether an admitted change has resumed it, and it has yet to return to its queue.
+                      type: boolean
+                    hourly:
+                      description: Measured hourly cost of the pods that the end takes back. Omitted if it is unknown.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                    graceSeconds:
+                      description: 'Under a grant: the termination grace period of its pods.'
+                      type: integer
+                      format: int64
+                    currency:
+                      description: Currency of that cost.
+                      type: string
                     foreign:
                       description: Whether somebody has taken the workload over, or had it before.
                       type: boolean

@@ -154,6 +154,10 @@ rules:
 - apiGroups: [kueue.x-k8s.io]
   resources: [localqueues, clusterqueues, admissionchecks]
   verbs: [list, watch]
+# To find the queued work of a lease that ends.
+- apiGroups: [kueue.x-k8s.io]
+  resources: [workloads]
+  verbs: [list]
 # To recognize the undo of a rollout.
 - apiGroups: [apps]
   resources: [controllerrevisions]
@@ -321,6 +325,85 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: interlock-certificate
+subjects:
+- kind: ServiceAccount
+  name: interlock
+  namespace: interlock-system
+---
+# Leases and grants must end even if the roles of their agent are removed. The controller then acts as the account interlock-ending,
+# which has no object and therefore no token. The admission policy interlock-ending lets it only stop and shrink workloads.
+# For: the controller, as `interlock-ending`
+# Bind: the installation binds it
+# Allows: to stop and shrink workloads outside of system namespaces
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: interlock-ending
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [apps]
+  resources: [deployments, statefulsets]
+  verbs: [get, patch]
+- apiGroups: [batch]
+  resources: [jobs, cronjobs]
+  verbs: [get, patch]
+- apiGroups: [autoscaling]
+  resources: [horizontalpodautoscalers]
+  verbs: [get, patch]
+- apiGroups: [kueue.x-k8s.io]
+  resources: [workloads]
+  verbs: [patch]
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: interlock-ending
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: interlock-ending
+subjects:
+- kind: ServiceAccount
+  name: interlock-ending
+  namespace: interlock-system
+---
+# For: the controller
+# Bind: the installation binds it
+# Allows: to act as `interlock-ending`
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: interlock-impersonation
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [""]
+  resources: [serviceaccounts]
+  resourceNames: [interlock-ending]
+  verbs: [impersonate]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: interlock-impersonation
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: interlock-impersonation
 subjects:
 - kind: ServiceAccount
   name: interlock

@@ -3,6 +3,12 @@
 groups:
 - name: interlock.work
   rules:
+  - alert: InterlockEndOverdue
+    expr: max(interlock_stuck{reason="EndOverdue"}) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: The pods of a lease or grant still run after its end.
+      description: Run interlock doctor, which names the workload, the cause and the cost per hour.
   - alert: InterlockLimitNotLowered
     expr: max(interlock_stuck{reason="LimitNotLowered"}) > 0
     for: 1m

@@ -225,6 +225,18 @@ tests:
     - {labels: '{alertname="InterlockWebhookMissing"}', value: 1}
     - {labels: '{alertname="InterlockWebhookUnreachable"}', value: 1}
     - {labels: '{alertname="InterlockWritesWithoutVerdict"}', value: 1}
+- name: a disruption budget holds the end of a lease
+  interval: 1m
+  input_series:
+  - series: interlock_clock_seconds{job="interlock", instance="a"}
+    values: 0+60x30
+  - series: interlock_stuck{reason="EndOverdue", job="interlock", instance="a"}
+    values: 0x4 1x25
+  promql_expr_test:
+  - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[20m]))
+    eval_time: 5m
+    exp_samples:
+    - {labels: '{alertname="InterlockEndOverdue"}', value: 1}
 - name: the controller loses the permission to list nodes
   interval: 1m
   input_series:

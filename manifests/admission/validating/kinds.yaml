@@ -206,3 +206,78 @@ metadata:
 spec:
   policyName: interlock-controller-namespace
   validationActions: [Deny]
+---
+# RBAC cannot limit a patch to some fields. The account with which the controller ends leases can start nothing, change no pod
+# template, and delete no volume of a StatefulSet.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-ending
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: ["*"]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: ["*"]
+      scope: Namespaced
+  matchConditions:
+  - name: the-ending-account
+    expression: request.userInfo.username == 'system:serviceaccount:interlock-system:interlock-ending'
+  variables:
+  # Settings of the installation, as JSON lists: the keys that other mutating webhooks add to the controller's writes.
+  - name: foreignAnnotations
+    expression: "[]"
+  - name: foreignLabels
+    expression: "[]"
+  - name: before
+    expression: dyn(oldObject).?spec.orValue({})
+  - name: after
+    expression: dyn(object).?spec.orValue({})
+  # It returns a Workload to Kueue's queue only if it has deactivated that one.
+  - name: onlyStops
+    expression: |-
+      variables.before.all(k, k in variables.after) && variables.after.all(k, variables.after[?k] == variables.before[?k]
+        || (k in ['replicas', 'parallelism', 'minReplicas', 'maxReplicas'] && k in variables.before && variables.after[k] < variables.before[k]
+          && !('volumeClaimTemplates' in variables.before
+            && variables.before.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete'))
+        || (k == 'suspend' && variables.after[k] == true)
+        || (k == 'active' && (variables.after[k] == false || 'interlock.dev/deactivated' in oldObject.metadata.?annotations.orValue({}))))
+  - name: annotations
+    expression: |-
+      variables.foreignAnnotations + ['interlock.dev/lease'].filter(k, !(k in object.metadata.?annotations.orValue({})))
+      + ['interlock.dev/deactivated'].filter(k, variables.before.?active.orValue(true) || variables.after.?active.orValue(true))
+  - name: keepsMetadata
+    expression: |-
+      [
+        [dyn(variables.foreignLabels), dyn(oldObject.metadata.?labels.orValue({})), dyn(object.metadata.?labels.orValue({}))],
+        [dyn(variables.annotations), dyn(oldObject.metadata.?annotations.orValue({})), dyn(object.metadata.?annotations.orValue({}))]
+      ].all(m, m[1].all(k, k in m[0] || m[1][?k] == m[2][?k]) && m[2].all(k, k in m[0] || k in m[1]))
+      && ['finalizers', 'ownerReferences'].all(k, dyn(object.metadata)[?k] == dyn(oldObject.metadata)[?k])
+  validations:
+  - expression: "!request.namespace.startsWith('kube-') && request.namespace != 'interlock-system'"
+    message: interlock-ending may not write in a system namespace
+    reason: Forbidden
+  - expression: |-
+      request.operation == 'UPDATE' ? variables.onlyStops && variables.keepsMetadata
+        : request.operation == 'DELETE' && request.resource.resource == 'pods'
+    message: interlock-ending may only suspend workloads, lower their size and delete pods
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-ending
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-ending
+  validationActions: [Deny]

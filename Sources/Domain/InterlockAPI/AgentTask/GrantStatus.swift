@@ -24,6 +24,7 @@ package struct GrantStatus: SchemaObject {
     package var through: Timestamp = Timestamp(seconds: 0)
     package var spent: Money = .zero
     package var assumed: Money = .zero
+    package var unsettled: Money?
     package var hourly: Money = .zero
     package var gpus: Int = 0
     package var objects: [String: String] = [:]
@@ -36,6 +37,7 @@ package struct GrantStatus: SchemaObject {
     package var stoppedAt: Timestamp?
     package var endReason: EndReason?
     package var revokedBy: String?
+    package var delay: String?
     package var endedAt: Timestamp?
     package var report: String?
 
@@ -57,6 +59,7 @@ package struct GrantStatus: SchemaObject {
         .observed(
             "assumed", \.assumed,
             "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
+        .optional("unsettled", \.unsettled, "Cost after the counted time of pods that have ended since."),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
         .observed("gpus", \.gpus, "GPUs that its unfinished workloads request."),
         .collection("objects", \.objects, "Objects that were created under it, as kind/name, by their UIDs."),
@@ -71,6 +74,7 @@ package struct GrantStatus: SchemaObject {
             "stoppedAt", \.stoppedAt, "When it ceased to allow writes, and Interlock began to end its workloads."),
         .optional("endReason", \.endReason, "Why it stopped."),
         .optional("revokedBy", \.revokedBy, "Approver who revoked it."),
+        .optional("delay", \.delay, "Why its workloads still run, if their end is overdue or postponed."),
         .optional("endedAt", \.endedAt, "When its last pod had stopped."),
         .optional("report", \.report, "What ran under it, and what that cost."),
     ]

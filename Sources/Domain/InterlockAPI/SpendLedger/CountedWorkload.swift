@@ -23,6 +23,9 @@ public struct CountedWorkload: SchemaObject {
     public var unknownGPUs: String?
     public var unknownPrice: String?
     public var agent: String?
+    package var user: String?
+    package var uid: String?
+    package var isReleased: Bool?
     public var task: String?
     public var taskUID: String?
     public var change: String?
@@ -54,6 +57,9 @@ public struct CountedWorkload: SchemaObject {
         .optional("unknownGPUs", \.unknownGPUs, "Why its GPUs have become unknown."),
         .optional("unknownPrice", \.unknownPrice, "Why its price has become unknown."),
         .optional("agent", \.agent, "Agent that last scaled it up, and is charged for it."),
+        .optional("uid", \.uid, "UID of the workload, if the admission knew it."),
+        .optional("released", \.isReleased, "Whether what agents had added was taken back, or taken over by a person."),
+        .optional("user", \.user, "User of that agent."),
         .optional("task", \.task, "Task that last scaled it up."),
         .optional("taskUID", \.taskUID, "UID of this task."),
         .optional("change", \.change, "Change of this task. Until it is done, the admitted size counts."),

@@ -74,7 +74,7 @@ public struct SpendLedgerStatus: SchemaObject {
             .atomicItems),
         .collection(
             "leases", \.leases,
-            "Only in the ledger interlock-workloads: the workloads that Interlock will end, or has just ended.",
+            "Only in the ledger interlock-workloads: the workloads that Interlock will end, is ending, or keeps stopped.",
             .atomicItems),
         .collection(
             "increases", \.increases,

@@ -5,7 +5,7 @@ import KubeCore
 ///
 /// It is kept in a ledger, because an agent can delete its task and edit the annotations of its workload.
 package struct WorkloadLease: SchemaObject {
-    /// The most that have not ended, and the most ended ones that are kept.
+    /// The most that have not ended.
     package static let maximumKept: Int = 500
 
     package var namespace: String = ""
@@ -29,7 +29,18 @@ package struct WorkloadLease: SchemaObject {
     package var until: Timestamp?
     package var confirmedAt: Timestamp?
     package var noticeAt: Timestamp?
+    package var postponedUntil: Timestamp?
+    package var dueAt: Timestamp?
+    package var cause: String?
+    package var isRevoked: Bool?
+    package var stoppedAt: Timestamp?
+    package var stops: Int?
+    package var overdueAt: Timestamp?
     package var endedAt: Timestamp?
+    package var isResumed: Bool?
+    package var graceSeconds: Int?
+    package var hourly: Money?
+    package var currency: String?
     package var isForeign: Bool?
     package var message: String?
 
@@ -64,7 +75,22 @@ package struct WorkloadLease: SchemaObject {
         .optional("until", \.until, "When the lease ends."),
         .optional("confirmedAt", \.confirmedAt, "When the budget was last measured to be exhausted."),
         .optional("noticeAt", \.noticeAt, "When Interlock announced the end."),
-        .optional("endedAt", \.endedAt, "When the lease ended. The entry is removed an hour later at most."),
+        .optional("postponedUntil", \.postponedUntil, "End of the notice for an end that 0.4.0 had left blocked."),
+        .optional("dueAt", \.dueAt, "When the notice was over."),
+        .optional("cause", \.cause, "Why the end is due."),
+        .optional("revoked", \.isRevoked, "Whether a person has ordered the end, so that no halt holds it."),
+        .optional(
+            "stoppedAt", \.stoppedAt,
+            "When Interlock last stopped it. While this is set, pods that come back are stopped again."),
+        .optional("stops", \.stops, "How often Interlock has stopped it in a row."),
+        .optional("overdueAt", \.overdueAt, "Since when the end is overdue. The message says why."),
+        .optional("endedAt", \.endedAt, "When its pods were gone, or somebody took it over."),
+        .optional(
+            "resumed", \.isResumed, "Whether an admitted change has resumed it, and it has yet to return to its queue."),
+        .optional(
+            "hourly", \.hourly, "Measured hourly cost of the pods that the end takes back. Omitted if it is unknown."),
+        .optional("graceSeconds", \.graceSeconds, "Under a grant: the termination grace period of its pods."),
+        .optional("currency", \.currency, "Currency of that cost."),
         .optional("foreign", \.isForeign, "Whether somebody has taken the workload over, or had it before."),
         .optional("message", \.message, "What Interlock did at the end, or why it cannot end the workload now."),
     ]
@@ -74,7 +100,11 @@ package struct WorkloadLease: SchemaObject {
 package struct WorkloadEnding: SchemaObject {
     package var patch: JSONObject = [:]
     package var isCreated: Bool?
+    package var isNew: Bool?
     package var marks: [String] = []
+    package var sizes: [String: Int] = [:]
+    package var knownAt: Timestamp?
+    package var isDisguised: Bool?
 
     package init() {}
 
@@ -82,10 +112,17 @@ package struct WorkloadEnding: SchemaObject {
         .observed("patch", \.patch, "Merge patch for the spec. Empty for a pod, which is deleted."),
         .optional(
             "created", \.isCreated, "Whether the change created or resumed the workload, so that all of it stops."),
+        .optional(
+            "new", \.isNew,
+            "True if the change created the workload, and false if it resumed the workload outside of a grant."),
         .collection(
-            "marks", \.marks,
-            "Digests of the states in which agents have left the workload. In any other state, somebody has taken it over.",
-            .atomicItems),
+            "marks", \.marks, "Digests of the containers that agents and controllers have given it.", .atomicItems),
+        .collection("sizes", \.sizes, "Its last known sizes, by their paths in the spec."),
+        .optional("knownAt", \.knownAt, "Only a write after this time can be a takeover."),
+        .optional(
+            "disguised", \.isDisguised,
+            "Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over."
+        ),
     ]
 }
 

@@ -7,6 +7,7 @@ package enum StuckReason: String, Sendable, Hashable, CaseIterable {
     case haltLost = "HaltLost"
     case leaderNotReconciling = "LeaderNotReconciling"
     case webhookMissing = "WebhookMissing"
+    case endOverdue = "EndOverdue"
     case limitNotLowered = "LimitNotLowered"
     case clockSetBack = "ClockSetBack"
     case certificateLost = "CertificateLost"

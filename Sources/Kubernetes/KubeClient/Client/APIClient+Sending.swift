@@ -127,7 +127,7 @@ extension APIClient {
         var headers: HTTPHeaders = ["Accept": call.accept, "User-Agent": configuration.userAgent]
         if call.body != nil { headers.add("Content-Type", call.contentType) }
         if let token = identity.token { headers.add("Authorization", "\(identity.scheme.rawValue) \(token)") }
-        if let impersonation = configuration.impersonation {
+        if let impersonation = Impersonation.current ?? configuration.impersonation {
             // Without a user, the server would execute the request as this client's own.
             guard !impersonation.user.allSatisfy(\.isWhitespace) else {
                 throw APIError(.invalidRequest("impersonation needs a user"), operation: call.operation)

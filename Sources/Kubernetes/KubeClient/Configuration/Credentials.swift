@@ -38,6 +38,9 @@ extension Credentials: CustomStringConvertible, CustomDebugStringConvertible {
 
 /// The user that requests impersonate.
 public struct Impersonation: Sendable, Hashable {
+    /// For the requests of one task, in place of that of the client's configuration.
+    @TaskLocal package static var current: Impersonation?
+
     public var user: String
     public var groups: [String]
     public var uid: String?

@@ -63,8 +63,10 @@ extension Controllers {
             let isConcerned: Bool = status?["grant"] != nil || status?["plan"]?["explanation"]?["lease"] != nil
             return isConcerned ? [ObjectKey(name: change.key.namespace)] : []
         }
-        // The end of a halt resumes the ends that it has paused.
-        workloadLeases.watch(cluster.policies) { $0.changesSpec ? WorkloadLeaseReconciler.keys(in: cluster) : [] }
+        // A halt can order ends, and its end resumes those that it has paused.
+        workloadLeases.watch(cluster.policies) {
+            $0.changesSpec || !cluster.orderedEnds.isEmpty ? WorkloadLeaseReconciler.keys(in: cluster) : []
+        }
     }
 
     /// Resumes the changes that a deleted policy held, once its settling time has passed.

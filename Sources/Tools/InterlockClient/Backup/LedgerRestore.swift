@@ -61,7 +61,10 @@ struct LedgerRestore {
     private func withWorkloads(_ status: JSONValue) -> JSONValue {
         var status = status
         let entries: [JSONValue] = json.saved["workloads"]?.arrayValue ?? []
-        let all: [JSONValue] = (json.live["workloads"]?.arrayValue ?? []) + missingWorkloads.map { entries[$0] }
+        // A restored workload has a new UID.
+        let all: [JSONValue] =
+            (json.live["workloads"]?.arrayValue ?? [])
+            + missingWorkloads.map { entries[$0].merging(patch: ["uid": .null]) }
         status["workloads"] = all.isEmpty ? nil : .array(all)
         let leases: [JSONValue] = (json.live["leases"]?.arrayValue ?? []) + missingLeases.map(\.json)
         status["leases"] = leases.isEmpty ? nil : .array(leases)
@@ -79,6 +82,8 @@ struct LedgerRestore {
         }.map { lease in
             var waiting: WorkloadLease = lease
             (waiting.uid, waiting.version, waiting.from, waiting.noticeAt) = (nil, nil, nil, nil)
+            // The restored workload can be from before the stop.
+            if lease.stoppedAt != nil { (waiting.stoppedAt, waiting.ending.sizes) = (nil, [:]) }
             waiting.pendingUntil = .systemNow() + .seconds(3_600)
             return waiting
         }

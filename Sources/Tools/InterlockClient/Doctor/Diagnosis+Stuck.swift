@@ -38,7 +38,7 @@ extension Diagnosis {
 
     /// - Parameter items: the most urgent first.
     static func stuck(_ items: [StuckItem]) -> [DoctorFinding] {
-        guard !items.isEmpty else { return [.ok("no task, pool or approval is stuck")] }
+        guard !items.isEmpty else { return [.ok("no task, pool, lease or approval is stuck")] }
         return StuckReason.allCases.flatMap { reason in
             let all = items.filter { $0.reason == reason }
             let listed = all.prefix(mostListedOfReason).map(DoctorFinding.init)

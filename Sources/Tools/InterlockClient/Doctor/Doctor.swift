@@ -1,4 +1,5 @@
 import ClusterAccess
+import Gate
 import InterlockAPI
 import JSON
 import KubeClient
@@ -83,6 +84,7 @@ package struct Doctor: Sendable {
 
     private func readWork(at now: Timestamp) async throws -> (stuck: StuckList, tasks: TaskStorage) {
         var found = (stuck: try await session.stuckList(at: now), tasks: TaskStorage())
+        found.stuck.add(try await session.workloadList().leases)
         for kind in PendingList.kinds {
             found = try await session.reduce(kind, in: [""], into: found) { found, item in
                 found.stuck.add(ListedObject(item, kind: kind))

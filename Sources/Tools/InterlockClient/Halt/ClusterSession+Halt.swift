@@ -25,6 +25,9 @@ package struct HaltSituation: Sendable {
     /// Nil if the caller cannot find out.
     package var writeGuard: WriteGuard?
 
+    /// What its halt stops.
+    package var match: PolicyMatch { (policy ?? keeper)?.spec.match ?? PolicyMatch() }
+
     /// Nil unless the policy is halted.
     package var halt: HaltState? { HaltState.all(of: [policy, keeper].compactMap(\.self)).first(where: \.isHalted) }
 }
@@ -76,7 +79,9 @@ extension ClusterSession {
             let options = ListOptions(limit: Self.pageSize, dropsManagedFields: true)
             let page = try await client.list(AgentTask.kind, namespace: "", options: options)
             guard page.continueToken == nil else { return nil }
-            return page.items.count { ListedObject($0, kind: AgentTask.kind).phase == .applying }
+            return page.items.count {
+                ListedObject($0, kind: AgentTask.kind).phase == .applying && $0["status"]?["grant"] == nil
+            }
         } catch {
             guard ClientError(error).kind == .forbidden else { throw error }
             return nil

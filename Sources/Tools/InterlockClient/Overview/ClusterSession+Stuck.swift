@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
@@ -12,6 +13,10 @@ package struct StuckList: Sendable {
 
     /// The most urgent first.
     package var items: [StuckItem] { found.sorted() }
+
+    package mutating func add(_ leases: [WorkloadLease]) {
+        found.formUnion(leases.compactMap { [now] in StuckItem($0, at: now) })
+    }
 
     package mutating func add(_ listed: ListedObject) {
         found.formUnion(

@@ -19,7 +19,7 @@ package struct Overview {
     package var policies: Result<[GuardPolicy], ClientError>
     /// Without the tasks that have ended and need nobody.
     package var objects: [NamedKind: Result<[ObjectBrief], ClientError>] = [:]
-    /// Of workloads that do not belong to a grant, the earliest end first. Empty if `costs` cannot be read.
+    /// Of workloads that belong to none of the `grants`, the earliest end first. Empty if `costs` cannot be read.
     package var leases: [WorkloadLease] = []
     /// This month by namespace, and by policy.
     package var costs: Result<(whole: CostStatement, budgets: CostStatement), ClientError>
@@ -106,13 +106,17 @@ extension ClusterSession {
         let scope = try await part { try await PendingScope(of: self).namespaces }
         if case .success(let names) = scope { overview.namespaces = names.filter { !$0.isEmpty } }
         overview.isLimited = namespace.isEmpty && scope != .success([""])
+        var stuck = try await stuckList(at: now)
         if case .success(let found) = ledgers {
             let shown: [String] = overview.namespaces
-            overview.leases = found.flatMap(\.status.leases)
-                .filter { $0.endedAt == nil && $0.grant == nil && (shown.isEmpty || shown.contains($0.namespace)) }
-                .sorted { $0.until ?? now < $1.until ?? now }
+            let leases: [WorkloadLease] = found.flatMap(\.status.leases).filter {
+                shown.isEmpty || shown.contains($0.namespace)
+            }
+            overview.leases = leases.filter { $0.endedAt == nil }.sorted {
+                $0.until ?? now < $1.until ?? now
+            }
+            stuck.add(leases)
         }
-        var stuck = try await stuckList(at: now)
         for kind in NamedKind.guarded {
             overview.objects[kind] = try await part {
                 try await briefs(kind, in: try scope.get(), as: form) {
@@ -121,6 +125,8 @@ extension ClusterSession {
                 }
             }
         }
+        let grants: Set<String?> = Set(overview.grants.map { $0.grant?.id })
+        overview.leases.removeAll { grants.contains($0.grant) }
         overview.stuck = stuck.items
         return overview
     }

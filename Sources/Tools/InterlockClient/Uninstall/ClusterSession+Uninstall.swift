@@ -18,6 +18,10 @@ extension ClusterSession {
                 removal.pools = objects.compactMap { Removal.Pool($0) }
                 removal.leavingNodes = objects.map(Removal.chosenNodes).reduce(0, +)
             }
+            if kind == SpendLedger.kind {
+                let leases: [JSONValue] = objects.flatMap { $0[path: "status", "leases"]?.arrayValue ?? [] }
+                removal.leases = try leases.filter { $0["endedAt"] == nil }.map(WorkloadLease.init(json:))
+            }
             if kind == AgentTask.kind { removal.runningJobs = objects.flatMap(Removal.runningJobs) }
         }
         if removal.deletesNamespace {

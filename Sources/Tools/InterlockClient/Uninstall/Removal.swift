@@ -27,6 +27,8 @@ package struct Removal: Sendable {
     package var namespace = Manifests.defaultNamespace
     /// Jobs of tasks that have not ended. They go with their tasks.
     package var runningJobs: [ObjectKey] = []
+    /// The workloads that would lose their end.
+    package var leases: [WorkloadLease] = []
     /// Names of the PersistentVolumeClaims in Interlock's own namespace, such as the journal's.
     package var volumes: [String] = []
     /// The name of the Helm release that installed the controller.

@@ -1,3 +1,5 @@
+import Gate
+import InterlockAPI
 import InterlockClient
 import KubeCore
 import Text
@@ -30,6 +32,12 @@ extension Removal {
             let noun = NumberText.count(runningJobs.count, "running Job")
             let names = printable(runningJobs.map(\.description).joined(separator: ", "))
             lines.append("  \(keepsObjects ? "keep  " : "stop  ")    \(noun) of tasks: \(names)")
+        }
+        if !leases.isEmpty {
+            let loss: String = keepsObjects ? "nothing ends before the next installation" : "would lose their end"
+            lines.append("  keep      leased workloads that \(loss):")
+            lines += leases.map { "              " + printable("\($0.namespace)/\($0.title) (\($0.costText))") }
+            lines.append("            (to end them first, run \(Invocation.command("halt --end-workloads")))")
         }
         for pool in pools {
             let nodes = NumberText.count(pool.nodes, "node")

@@ -103,7 +103,7 @@ package struct OverviewReport {
 
     private var leases: [String] {
         let entries: [String] = overview.leases.map {
-            "\($0.namespace)/\($0.title): \($0.message ?? "Interlock \($0.plan)")"
+            "\($0.namespace)/\($0.title): \($0.summary)"
         }
         return facts.lines("leases", first(entries, all: "status -A -o json"))
     }

@@ -68,6 +68,23 @@ struct SnapshotTests {
         #expect(grant.spent == Money(12) && grant.assumed == .zero)
     }
 
+    @Test("a restart just after the end of a pod loses none of its cost")
+    func podEndsBeforeRestart() {
+        var world = PodWorld()
+        var (grant, lease) = (GrantStatus(), WorkloadLease())
+        (grant.through, lease.kind, lease.name) = (world.now, .pod, "a")
+        world.workloads.podsWatchedSince = world.now
+        world.run("a", PodWorld.pod(gpus: 1), on: "big", from: world.now)
+        world.now = world.now + .seconds(3_600)
+        _ = world.workloads.delete(pod: ObjectKey(namespace: "shop", name: "a"), at: world.now, lastSeen: nil)
+        grant = GrantMeter(grant, in: "shop", leases: [lease], Snapshot(world.context)).status
+        world.now = world.now + .seconds(2)
+        world.restart()
+        world.workloads.podsWatchedSince = world.now
+        grant = GrantMeter(grant, in: "shop", leases: [lease], Snapshot(world.context)).status
+        #expect(grant.spent + grant.assumed == Money(12))
+    }
+
     @Test("a ledger waits five minutes for unread pods, and then assumes that their last cost goes on")
     func patience() throws {
         var world = PodWorld()

@@ -15,6 +15,8 @@ final class DisturbedSources: InformerFactory {
         case stalled
         /// Lists succeed, and watches fail.
         case unwatchable
+        /// The role has the verb list, and lacks watch.
+        case onlyListable
     }
 
     let kind: ResourceKind?
@@ -70,7 +72,7 @@ final class DisturbedSources: InformerFactory {
         var metadataSource: (any ObjectSource)? { self }
 
         func page(after token: String?) async throws -> ObjectPage {
-            if ![.stalled, .unwatchable].contains(all.fault) || all.state.withLock({ $0.isStalled }) {
+            if ![.stalled, .unwatchable, .onlyListable].contains(all.fault) || all.state.withLock({ $0.isStalled }) {
                 try await disturb()
             }
             return try await base.page(after: token)
@@ -99,7 +101,7 @@ final class DisturbedSources: InformerFactory {
             switch all.fault {
             case .failing, .unwatchable:
                 throw Status(code: 500, reason: "InternalError", message: "etcd is unavailable")
-            case .forbidden: throw Status(code: 403, reason: "Forbidden", message: "forbidden")
+            case .forbidden, .onlyListable: throw Status(code: 403, reason: "Forbidden", message: "forbidden")
             case .delayed, .stalled: try await poll("the end of the fault") { all.hasEnded }
             }
         }
@@ -109,8 +111,11 @@ final class DisturbedSources: InformerFactory {
 /// For state in a controller's memory, which cannot be watched.
 func poll(_ what: @autoclosure () -> String, until isMet: () async throws -> Bool) async throws {
     let end = ContinuousClock.now + .seconds(120)
+    // Other tests can occupy all threads for minutes, and the controller then has not had its turn either.
+    var rounds = 0
     while try await !isMet() {
-        guard .now < end else { throw UnmetExpectation(description: "expected \(what())") }
+        rounds += 1
+        guard .now < end || rounds < 500 else { throw UnmetExpectation(description: "expected \(what())") }
         try await ContinuousClock().sleep(for: .milliseconds(20))
     }
 }

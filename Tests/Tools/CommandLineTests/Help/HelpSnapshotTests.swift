@@ -100,17 +100,20 @@ struct HelpSnapshotTests {
             admits no changes and starts no steps. Nothing is rolled back, and admitted changes stay in effect:
             Karpenter still provisions nodes up to the admitted size, and leases still expire.
 
-            A halt pauses the drains of busy nodes, so those nodes continue to incur cost.
+            A halt pauses the drains of busy nodes, and the removal of replicas that agents have leased on the
+            workloads of others, so both continue to incur cost. The command lists what agents still run, and
+            --end-workloads ends it.
 
               interlock halt -m "INC-4211: agents compete for nodes"
               interlock halt gpu-guard -m "the price book is wrong"
+              interlock halt --end-workloads
               interlock halt --status
               interlock resume
 
             You need the ClusterRole interlock-halter, or permission to patch and create guardpolicies. The
             command asks for confirmation only on a terminal.
 
-            USAGE: interlock halt [<policy>] [--message <reason>] [--status] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]
+            USAGE: interlock halt [<policy>] [--message <reason>] [--status] [--end-workloads] [--yes] [--kubeconfig <file>] [--context <name>] [--namespace <name>] [--output <output>]
 
             ARGUMENTS:
               <policy>                The GuardPolicy to halt. Default: every change.
@@ -118,6 +121,8 @@ struct HelpSnapshotTests {
             OPTIONS:
               -m, --message <reason>  The reason, which is shown to users whose changes are held.
               --status                Show which policies are halted, since when, by whom and why.
+              --end-workloads         Also stop the workloads that agents have started, take back the replicas
+                                      that they have added, and revoke the grants of that work.
               -y, --yes               Do not ask for confirmation.
               --kubeconfig <file>     Path to the kubeconfig file.
                     Default: $KUBECONFIG, then ~/.kube/config.

@@ -28,25 +28,35 @@ package struct PodUsage: Sendable {
         }
         var accounts = AccountNames(ledger, kinds: context.policies.workloadKinds)
         var rates = Rates()
+        let ends = LeaseForecast(runs, in: context)
         // The dearest workloads get the free account names.
         runs.sort { ($1.amount.hourly, $0.namespace, $0.run.owner) < ($0.amount.hourly, $1.namespace, $1.run.owner) }
         for (namespace, run, amount) in runs {
             let key = ObjectKey(namespace: namespace, name: accounts.name(of: run, in: namespace))
-            add(run, amount, to: key, at: context.now)
+            add(run, amount, to: key, leased: ends[run.owner, in: namespace], at: context.now)
             rates.add(run, amount, of: key, start: start, now: context.now)
         }
         usage += rates.assume(ledger.running, from: start, watchedSince: watchedSince)
         running = rates.stored
     }
 
-    private mutating func add(_ run: PodCosts.Run, _ amount: WorkloadAmount, to key: ObjectKey, at now: Timestamp) {
+    private mutating func add(
+        _ run: PodCosts.Run, _ amount: WorkloadAmount, to key: ObjectKey, leased: LeaseForecast.End?, at now: Timestamp
+    ) {
         // A deadline only ends the forecast. Pods that outlast it are still charged.
         let deadline = run.deadline.flatMap { $0 > now ? $0 : nil }
-        let interval = NodeCostInterval(
-            name: run.owner.name, hourly: amount.hourly, from: run.from,
-            until: [run.until, deadline].compactMap(\.self).min(), agent: run.agent, task: run.task,
-            isAssumed: run.isAssumed)
-        usage.append(PoolUsage(key: key, nodes: [interval]))
+        func interval(_ hourly: Money, until end: Timestamp?) -> NodeCostInterval {
+            NodeCostInterval(
+                name: run.owner.name, hourly: hourly, from: run.from,
+                until: [run.until, deadline, end.map { max($0, run.from) }].compactMap(\.self).min(), agent: run.agent,
+                task: run.task,
+                isAssumed: run.isAssumed)
+        }
+        let lasting: Money = leased.map { amount.hourly.scaled(by: Int64($0.lastingShare), over: 1_000) } ?? .zero
+        let parts: [NodeCostInterval] =
+            [interval(amount.hourly - lasting, until: leased?.time)]
+            + (lasting > .zero ? [interval(lasting, until: nil)] : [])
+        usage.append(PoolUsage(key: key, nodes: parts))
         if let message = run.missingPrice, run.isRunning(at: now) { missingPrices[message] = amount.hourly > .zero }
     }
 
@@ -136,7 +146,7 @@ private struct Rates {
 }
 
 extension PodCosts.Run {
-    fileprivate func isRunning(at time: Timestamp) -> Bool { from <= time && until.map { time < $0 } ?? true }
+    func isRunning(at time: Timestamp) -> Bool { from <= time && until.map { time < $0 } ?? true }
 }
 
 extension WorkloadID {

@@ -118,7 +118,7 @@ struct RaisedWorkload: Sendable, Hashable {
     private(set) var lastingShare: Int?
 
     init(_ entry: CountedWorkload, lease: WorkloadLease? = nil) {
-        (leaseEnd, lastingShare) = (lease?.until, lease?.lastingShare)
+        if lease?.overdueAt == nil { (leaseEnd, lastingShare) = (lease?.until, lease?.lastingShare) }
         id = entry.id
         agent = entry.agent
         task = entry.task

@@ -4,9 +4,9 @@ extension TargetKind {
     static let service: TargetKind = TargetKind(group: "", name: "Service")
     static let claim: TargetKind = TargetKind(group: "", name: "PersistentVolumeClaim")
     static let deployment: TargetKind = TargetKind(group: "apps", name: "Deployment")
-    static let statefulSet: TargetKind = TargetKind(group: "apps", name: "StatefulSet")
+    package static let statefulSet: TargetKind = TargetKind(group: "apps", name: "StatefulSet")
     static let daemonSet: TargetKind = TargetKind(group: "apps", name: "DaemonSet")
-    static let cronJob: TargetKind = TargetKind(group: "batch", name: "CronJob")
+    package static let cronJob: TargetKind = TargetKind(group: "batch", name: "CronJob")
     static let ingress: TargetKind = TargetKind(group: "networking.k8s.io", name: "Ingress")
 }
 

@@ -45,6 +45,14 @@ package struct FieldManager: Sendable, Hashable {
 
     var restores: FieldOwner.Restoration { Self.tools[name]?.restores ?? (isApplying ? .onApply : .unknown) }
 
+    /// The name of the sync tool; nil for any other manager.
+    var syncTool: String? { name == "helm-controller" ? "Flux" : restores == .onSync ? Self.tools[name]?.name : nil }
+
+    /// Whether it is a tool that writes only when somebody runs it.
+    var isRunByPerson: Bool {
+        Self.isManual(name) || ["kubectl-client-side-apply", "kueuectl", "helm", "Terraform"].contains(name)
+    }
+
     func owner(of paths: [String]) -> FieldOwner {
         var owner = FieldOwner()
         owner.manager = name

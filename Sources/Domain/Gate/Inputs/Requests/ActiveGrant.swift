@@ -34,13 +34,15 @@ extension GrantStatus {
     /// `287.10 of 300.00 USD and 7h58m left, 8 of 16 GPUs in use`, or how it has ended.
     package func summary(at now: Timestamp) -> String {
         if let report { return report }
-        guard isRunning(at: now) else { return "\(endText); Interlock is ending its workloads" }
+        guard isRunning(at: now) else { return stoppingText }
         let seconds: Int64 = until.second - now.second
         let time = DurationString.seconds(seconds >= 120 ? seconds / 60 * 60 : seconds)
         guard let budget = terms.budget, let left = left(at: now), terms.gpus > 0 else { return "\(time) left" }
         return
             "\(left.roundedDown.text) of \(budget.text) \(currency ?? "") and \(time) left, \(gpus) of \(terms.gpus) GPUs in use"
     }
+
+    package var stoppingText: String { "\(endText); \(delay ?? "Interlock is ending its workloads")" }
 
     package var endText: String {
         switch endReason ?? .expired {

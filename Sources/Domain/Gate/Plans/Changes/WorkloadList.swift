@@ -118,8 +118,9 @@ public struct WorkloadList: Sendable, Hashable {
             entry.isCreated = isFirst ? true : workload.counted?.isCreated
             entry.isWaiting = workload.isWaiting ? true : nil
             entry.from = now
+            entry.uid = workload.change.targetUID ?? workload.change.state.newUID
             entry.raise(workload, by: request, isApproved: isApproved || request.grant != nil, at: now)
-            entry.ending = workload.ending(context.policies.workloadKinds)
+            entry.ending = workload.ending(context.policies.workloadKinds, at: now)
             if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime, under: request.grant) }
             // If two writes race for one object, either can win, so the larger size is reserved.
             if let other = workload.counted, other.isReserved(at: now),
@@ -139,17 +140,43 @@ public struct WorkloadList: Sendable, Hashable {
         leases.admit(input, names: names)
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
-                entries[index].ending?.note(change.after)
+                entries[index].ending?.note(change.after, at: input.context.now)
             }
         }
     }
 
-    /// Keeps an exhausted budget from ending a workload a second time, or after a takeover.
-    package mutating func forgetEnding(of lease: WorkloadLease) {
-        for index in entries.indices where entries[index].namespace == lease.namespace && entries[index].id == lease.id
-        {
-            entries[index].ending = nil
+    /// Notes that an agent has changed the field managers of a workload, so that they do not look like a takeover.
+    package mutating func noteManagers(
+        of id: WorkloadID, in namespace: String, spec: JSONValue?, isDisguise: Bool, at now: Timestamp
+    ) {
+        func noted(_ ending: WorkloadEnding) -> WorkloadEnding {
+            var ending: WorkloadEnding = ending
+            ending.note(spec, at: now)
+            if isDisguise { ending.isDisguised = true }
+            return ending
         }
+        for index in leases.indices where leases[index].namespace == namespace && leases[index].id == id {
+            leases[index].ending = noted(leases[index].ending)
+        }
+        for index in entries.indices where entries[index].namespace == namespace && entries[index].id == id {
+            entries[index].ending = entries[index].ending.map(noted)
+        }
+    }
+
+    /// Keeps an exhausted budget or a halt from ending a workload a second time, or after a takeover.
+    package mutating func forgetEnding(of lease: WorkloadLease) {
+        for index in entries.indices
+        where lease.isOn(entries[index]) && (lease.isForeign == true || lease.takesAllBack(of: entries[index])) {
+            (entries[index].ending, entries[index].isReleased) = (nil, true)
+        }
+    }
+
+    /// Whether an admission has created the object that now has the name of a leased one.
+    package func hasAdmitted(_ uid: String, inPlaceOf lease: WorkloadLease) -> Bool {
+        leases.contains { $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid }
+            || entries.contains {
+                $0.endedAt == nil && $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid
+            }
     }
 
     /// Makes the payer of a workload pay for its dependents, which are about to lose their owner.
@@ -279,13 +306,14 @@ public struct WorkloadList: Sendable, Hashable {
 
 extension WorkloadChange {
     /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
-    fileprivate func ending(_ kinds: WorkloadKinds) -> WorkloadEnding? {
-        var earlier: WorkloadEnding? = counted?.ending
-        earlier?.note(change.after)
+    fileprivate func ending(_ kinds: WorkloadKinds, at now: Timestamp) -> WorkloadEnding? {
+        // An ending does not pass to another object with the same name.
+        var earlier: WorkloadEnding? = counted?.uid ?? change.targetUID == change.targetUID ? counted?.ending : nil
+        earlier?.note(change.after, at: now)
         let added: WorkloadEnding?
         do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch { return nil }
         guard var both = earlier.flatMap({ added?.following($0) }) ?? added else { return earlier }
-        if both.patch != earlier?.patch { both.note(change.after, isFirst: true) }
+        if both.patch != earlier?.patch { both.note(change.after, at: now, isFirst: true) }
         return both
     }
 
@@ -322,6 +350,7 @@ extension CountedWorkload {
     ) {
         // Starting a queued workload carries out the request of whoever queued it.
         agent = (workload.isLeavingQueue ? workload.counted?.agent : nil) ?? request.agent?.name
+        user = (workload.isLeavingQueue ? workload.counted?.user : nil) ?? request.requester
         task = request.taskName
         taskUID = request.uid
         change = workload.change.stepName

@@ -30,8 +30,10 @@ package struct GrantMeter: Sendable {
         else { return }
         var running: Set<WorkloadID> = []
         let through: Timestamp = max(earlier.through, now + (.zero - Self.lag))
-        var (hourly, atStart) = (Money.zero, Money.zero)
-        for (run, amount) in Self.runs(of: leases, in: namespace, since: earlier.through, context) {
+        var (hourly, atStart, unsettled) = (Money.zero, Money.zero, Money.zero)
+        let owners = Set(leases.filter(\.isMeasured).map(\.id))
+        for (run, amount) in context.runs(apart: owners, in: namespace, since: earlier.through)
+        where owners.contains(run.owner) {
             func cost(until end: Timestamp) -> Money {
                 amount.hourly.scaled(by: max(0, min(end, run.until ?? end).second - run.from.second), over: 3_600)
             }
@@ -39,6 +41,8 @@ package struct GrantMeter: Sendable {
             if run.from <= earlier.through + Self.lag { atStart = atStart + amount.hourly }
             if run.from <= now, run.until.map({ $0 > now }) ?? true {
                 hourly = hourly + amount.hourly
+            } else {
+                unsettled = unsettled + cost(until: now) - cost(until: through)
             }
             if run.until.map({ $0 > through }) ?? true { running.insert(run.owner) }
             guard !run.isAssumed else {
@@ -53,34 +57,17 @@ package struct GrantMeter: Sendable {
             }
         }
         // Pods that were deleted while no controller watched may have run until it did.
-        let gap: Int64 = max(0, min(watchedSince, through).second - earlier.through.second)
+        let gap: Int64 = max(0, min(watchedSince, now).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
-        (status.through, status.hourly) = (through, hourly)
+        // The last controller knew the final seconds of pods that this one may never have seen.
+        if watchedSince >= earlier.through + Self.lag { status.assumed = status.assumed + (earlier.unsettled ?? .zero) }
+        (status.through, status.hourly, status.unsettled) = (through, hourly, unsettled > .zero ? unsettled : nil)
         self.running = running
         let active = Set(running.map { "\($0.kind.name) \($0.name)" })
         for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
         {
             status.costs[title] = nil
         }
-    }
-
-    private static func runs(
-        of leases: [WorkloadLease], in namespace: String, since start: Timestamp, _ context: GateContext
-    )
-        -> [PodCosts.Run: WorkloadAmount]
-    {
-        guard let section = context.commitments.existing[namespace], !leases.isEmpty else { return [:] }
-        let owners = Set(leases.filter(\.isMeasured).map(\.id))
-        let tops: [RaisedWorkload] = owners.map { id in
-            var entry = CountedWorkload()
-            (entry.kind, entry.name, entry.isCreated) = (id.kind, id.name, true)
-            return RaisedWorkload(entry)
-        }
-        return PodCosts(
-            section, since: start, raised: tops, PoolRoom(context.commitments), prices: context.prices,
-            includesPools: true
-        )
-        .runs.filter { owners.contains($0.key.owner) }
     }
 
     /// Whether the ledger can forget an ended lease of the grant.
@@ -99,13 +86,20 @@ package struct GrantMeter: Sendable {
         }
         if status.stoppedAt == nil {
             let isExhausted: Bool = status.terms.gpus > 0 && status.terms.budget.map { measured >= $0 } == true
+            let isRevoked: Bool = isRevoked || leases.contains { $0.isRevoked == true && $0.endedAt == nil }
             status.endReason = isRevoked ? .revoked : status.until <= now ? .expired : isExhausted ? .exhausted : nil
             if status.endReason != nil { (status.stoppedAt, status.revokedBy) = (now.withoutFraction, revoker) }
             if status.term(at: now).noticeAt <= now { status.noticeAt = status.noticeAt ?? now.withoutFraction }
         }
+        let late: [WorkloadLease] = leases.filter {
+            $0.overdueAt != nil || ($0.postponedUntil != nil && $0.dueAt == nil && $0.endedAt == nil)
+        }
+        status.delay = late.first.map {
+            "\($0.title): \($0.summary)" + (late.count > 1 ? ", and \(late.count - 1) more are late" : "")
+        }
         guard status.stoppedAt != nil, leases.allSatisfy({ $0.endedAt != nil && hasCounted($0) }) else { return }
         (status.endedAt, status.hourly, status.gpus) = (now.withoutFraction, .zero, 0)
-        status.report = status.reportText
+        (status.report, status.delay) = (status.reportText, nil)
     }
 
     /// An idle grant is written less often, although its time moves.
@@ -120,7 +114,6 @@ package struct GrantMeter: Sendable {
 }
 
 extension WorkloadLease {
-
     /// The pods of a workload that a person has taken over, or that existed under the name before, are not the grant's.
     fileprivate var isMeasured: Bool { isForeign != true }
 }

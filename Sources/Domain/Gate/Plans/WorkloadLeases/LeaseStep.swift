@@ -2,14 +2,16 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// What to do next about the lease of one workload. See `docs/decisions/0046`.
-package struct LeaseStep: Sendable, Hashable {
-    package enum Action: Sendable, Hashable {
-        case none
-        case announce(String)
-        /// Writes this merge patch, or deletes the pod if it is nil.
-        case end(patch: JSONValue?)
-        case reportTakeover(String)
+/// What to do next about the lease of one workload. A lease is active, has a notice, is stopping, and then is ended or overdue.
+/// It has ended only when its pods are gone. See `docs/decisions/0046`.
+package struct LeaseStep: Sendable {
+    package enum Write: Sendable, Hashable {
+        /// A merge patch for the workload.
+        case patch(JSONValue)
+        case suspend(job: JSONValue)
+        case delete(pod: JSONValue)
+        /// For a Workload of Kueue.
+        case setActive(JSONValue, Bool)
     }
 
     /// When a lease ends, and with how much notice.
@@ -24,117 +26,190 @@ package struct LeaseStep: Sendable, Hashable {
         package init(until: Timestamp, noticeAt: Timestamp, shortestNotice: Duration, cause: String) {
             (self.until, self.noticeAt, self.shortestNotice, self.cause) = (until, noticeAt, shortestNotice, cause)
         }
+
+        func end(announcedAt notice: Timestamp) -> Timestamp { max(until, notice + shortestNotice) }
     }
 
-    package private(set) var lease: WorkloadLease
-    package private(set) var action: Action = .none
+    package let earlier: WorkloadLease
+    /// As it is if all writes succeed.
+    package internal(set) var lease: WorkloadLease
+    package internal(set) var writes: [Write] = []
+    /// The announcement of the end, in the step that gives it.
+    package private(set) var notice: String?
+    let now: Timestamp
 
-    /// - Parameters:
-    ///   - live: the workload; nil if it does not exist.
-    ///   - size: what it requests now.
-    ///   - term: nil unless something other than its own time ends the lease.
-    package init(_ earlier: WorkloadLease, live: JSONValue?, size: LeasedSize?, term: Term?, at now: Timestamp) {
-        lease = earlier
+    /// - Parameter outer: nil unless something other than its own time ends the lease.
+    package init(_ earlier: WorkloadLease, _ reading: LeaseReading, term outer: Term?, at now: Timestamp) {
+        self.init(earlier, at: now)
         let isPending: Bool = lease.pendingUntil.map { now < $0 } ?? false
-        let uid: String? = live?[path: "metadata", "uid"]?.stringValue
-        guard let live, lease.uid == nil || lease.uid == uid else {
+        guard let live = reading.live, lease.uid == nil || lease.uid == live.objectUID else {
             guard lease.from != nil || !isPending else { return }
-            lease.endedAt = now
             // Another object has the name, so the creation has failed.
-            if lease.from == nil, live != nil { lease.isForeign = true }
+            if lease.from == nil, reading.live != nil { lease.isForeign = true }
+            if lease.from != nil, lease.endedAt == nil, reading.live != nil, !reading.isAdmittedAgain {
+                leave(because: .replaced)
+            }
+            close()
             return
         }
-        let hasFinished: Bool =
-            live[path: "metadata", "deletionTimestamp"] != nil || live["status"].hasCondition("Complete")
-            || (lease.kind == .job && live["status"].hasCondition("Failed"))
-            || (lease.kind == .pod && PodState(live["status"]).isFinished)
-        let rest: JSONValue? = lease.ending.remainder(for: live["spec"])
-        // The Jobs of a suspended CronJob keep running.
-        let hasWork: Bool =
-            rest != nil || lease.kind == .pod || live[path: "status", "active"]?.arrayValue?.isEmpty == false
+        let pods: LeasedPods? = reading.surroundings.map { LeasedPods(of: live, lease, among: $0) }
+        if lease.isResumed == true, let pods { requeue(pods) }
+        guard lease.endedAt == nil || isKeptStopped else {
+            lease.stoppedAt = nil
+            return
+        }
+        let hasWork: Bool = hasWork(live, pods)
         // Once the version has moved on, the last write is stored or will be judged again.
         let isSettled: Bool =
             !isPending || (lease.version.map { live[path: "metadata", "resourceVersion"] != .string($0) } ?? hasWork)
         guard lease.from != nil || hasWork || lease.ending.isCreated == true else {
-            if isSettled { lease.endedAt = now }
+            if isSettled { close() }
             return
         }
-        lease.uid = uid
-        lease.from = lease.from ?? now
-        lease.until = lease.until ?? lease.duration.map { now + $0.duration }
-        if isSettled {
-            (lease.pendingUntil, lease.version) = (nil, nil)
-            if lease.grant != nil { lease.size = size ?? lease.size }
-            lease.ending.forgetMarks(besides: live["spec"])
+        lease.uid = live.objectUID
+        lease.from = lease.from ?? start
+        lease.until = lease.until ?? lease.duration.map { start + $0.duration }
+        if hasFinished(live) {
+            close()
+            return
         }
-        let due: Term? = term ?? lease.ownTerm
-        let isOver: Bool = due.map { $0.until <= now } ?? false
-        if hasFinished || (isSettled && !hasWork && (isOver || lease.ending.isCreated != true)) {
-            lease.endedAt = now
-        } else if isSettled, let reason = lease.ending.takeover(of: live) {
-            let message: String = "Interlock leaves it running, because \(reason)"
-            (lease.endedAt, lease.message, action) = (now, message, .reportTakeover(message))
-            lease.isForeign = true
-        } else if let due, due.noticeAt <= now, hasWork {
-            follow(due, rest: rest, of: live, at: now)
-        } else {
-            // The end has moved, so it gets a new notice.
-            (lease.noticeAt, lease.message) = (nil, nil)
+        price(live, pods, reading.costs)
+        if isSettled, !settle(live, pods, reading) { return }
+        let term: Term? = lease.term(within: outer)
+        if isSettled, !hasWork, lease.ending.isCreated != true, lease.dueAt == nil, lease.noticeAt == nil {
+            close()
+        } else if isDue(term, needsNotice: hasWork), isSettled || hasWork {
+            stop(live, pods, reading)
         }
     }
 
-    private mutating func follow(_ term: Term, rest: JSONValue?, of live: JSONValue, at now: Timestamp) {
-        let noticeAt: Timestamp = lease.noticeAt ?? now
-        let end: Timestamp = max(term.until, noticeAt + term.shortestNotice)
+    /// For a workload that cannot be read. Its time runs all the same.
+    package init(_ earlier: WorkloadLease, unreadableBecause reason: String, term outer: Term?, at now: Timestamp) {
+        self.init(earlier, at: now)
+        guard lease.endedAt == nil else { return }
+        lease.until = lease.until ?? lease.duration.map { start + $0.duration }
+        if isDue(lease.term(within: outer), needsNotice: true) { wait(because: reason) }
+    }
+
+    private init(_ earlier: WorkloadLease, at now: Timestamp) {
+        (self.earlier, lease, self.now) = (earlier, earlier, now)
+        lease.ending.upgrade()
+        if lease.isBlockedSinceUpgrade {
+            (lease.postponedUntil, lease.noticeAt, lease.message) = (now + WorkloadLease.fullNotice, nil, nil)
+        }
+    }
+
+    /// Whether the step needs the `surroundings` of its reading.
+    package static func needsSurroundings(
+        _ lease: WorkloadLease, of live: JSONValue, term outer: Term?, at now: Timestamp
+    ) -> Bool {
+        var upgraded: WorkloadLease = lease
+        upgraded.ending.upgrade()
+        return lease.isResumed == true || lease.term(within: outer).map { $0.noticeAt <= now } == true
+            || upgraded.isTakenOver(live)
+    }
+
+    /// When the direct write was allowed. A controller that is busy or down sees it later, which must not lengthen the lease.
+    private var start: Timestamp { min(now, earlier.pendingUntil.map { $0 + (.zero - WorkloadList.writeTime) } ?? now) }
+
+    /// The owner of a workload can scale it with any tool, so replicas that return later are not the lease's.
+    private var isKeptStopped: Bool {
+        lease.stoppedAt != nil && (lease.ending.isCreated == true || now - (lease.endedAt ?? now) < Self.quietTime)
+    }
+
+    private func hasFinished(_ live: JSONValue) -> Bool {
+        let isDeleted: Bool = live[path: "metadata", "deletionTimestamp"] != nil && lease.dueAt == nil
+        return isDeleted || live["status"].hasCondition("Complete") || (lease.kind == .job && live.isFinishedJob)
+            || (lease.kind == .pod && PodState(live["status"]).isFinished)
+    }
+
+    /// The Jobs of a suspended CronJob keep running, and a suspended Job can wait in a queue.
+    private func hasWork(_ live: JSONValue, _ pods: LeasedPods?) -> Bool {
+        lease.ending.remainder(for: live["spec"]) != nil || lease.kind == .pod || pods?.runningJobs.isEmpty == false
+            || pods?.activeInQueue.isEmpty == false
+    }
+
+    /// - Returns: whether the end stays.
+    private mutating func settle(_ live: JSONValue, _ pods: LeasedPods?, _ reading: LeaseReading) -> Bool {
+        (lease.pendingUntil, lease.version) = (nil, nil)
+        if lease.grant != nil {
+            lease.size = reading.size ?? lease.size
+            lease.graceSeconds = WorkloadEnding.pod(in: live["spec"])?["terminationGracePeriodSeconds"]?.integerValue
+                .map { Int(Int32(clamping: $0)) }
+        }
+        var takeover: WorkloadEnding.Takeover? = lease.ending.takeover(of: live)
+        // No autoscaler raises a workload from zero.
+        if takeover == .raised, pods?.isAutoscaled == true, lease.ending.sizes["/replicas"] != 0 { takeover = nil }
+        if lease.stoppedAt != nil, pods?.isRequeuedByPerson == true { takeover = .requeued }
+        if earlier.uid == nil, earlier.from == nil, lease.ending.isUnknown(live["spec"]) { takeover = .replaced }
+        guard let takeover else {
+            lease.ending.accept(live["spec"], at: now)
+            return true
+        }
+        leave(because: takeover)
+        return false
+    }
+
+    private mutating func leave(because takeover: WorkloadEnding.Takeover) {
+        lease.withdrawEnd()
+        (lease.endedAt, lease.isForeign) = (now, true)
+        lease.message = "Interlock leaves it running, because \(takeover.reason)"
+        // Its new pods may not run yet.
+        if lease.hourly == .zero { lease.hourly = nil }
+    }
+
+    /// Gives or withdraws the notice, and begins the end after it.
+    private mutating func isDue(_ term: Term?, needsNotice: Bool) -> Bool {
+        guard let term, term.noticeAt <= now else {
+            lease.withdrawEnd()
+            return false
+        }
+        let end: Timestamp = needsNotice ? term.end(announcedAt: lease.noticeAt ?? now) : term.until
         if end > now {
-            if lease.noticeAt == nil {
-                action = .announce("\(term.cause) at \(end.withoutFraction); Interlock then \(lease.ending.words())")
-            }
-            lease.noticeAt = noticeAt
-            return
+            if lease.dueAt != nil { lease.withdrawEnd() }
+            guard needsNotice, lease.noticeAt == nil else { return false }
+            lease.noticeAt = now
+            notice =
+                "\(term.cause) at \(end.withoutFraction); Interlock then \(lease.ending.words()), unless a person sets the annotation \(InterlockKey.keep)"
+            // The end of a deleted task comes before the time that the lease shows.
+            if term.shortestNotice > .zero, end < lease.until ?? end { lease.message = notice }
+            return false
         }
+        guard lease.dueAt == nil else { return true }
         // A budget may have been raised while no controller ran, so it must be measured again after the notice.
-        guard lease.policy == nil || lease.confirmedAt.map({ $0 >= end }) == true else { return }
-        var metadata: JSONValue = ["resourceVersion": live[path: "metadata", "resourceVersion"] ?? .null]
-        // Otherwise the agent's next increase would get the same lease without asking for it.
-        if live[path: "metadata", "annotations", InterlockKey.lease] != nil {
-            metadata["annotations"] = .object([InterlockKey.lease: .null])
+        guard lease.policy == nil || lease.confirmedAt.map({ $0 >= end }) == true else { return false }
+        (lease.dueAt, lease.cause) = (end, term.cause)
+        return true
+    }
+
+    /// Activates what Interlock had deactivated. The flag stays until a reading shows that.
+    private mutating func requeue(_ pods: LeasedPods) {
+        // The Jobs of a resumed CronJob stay suspended, with or without a queue.
+        let own: [JSONValue] = lease.kind == .cronJob ? [] : pods.queued
+        writes = own.filter { $0[path: "metadata", "annotations", InterlockKey.deactivated] != nil }.map {
+            .setActive($0, true)
         }
-        action = .end(patch: lease.kind == .pod ? nil : ["metadata": metadata, "spec": rest ?? [:]])
+        if writes.isEmpty { lease.isResumed = nil }
     }
-}
 
-extension WorkloadLease {
-    /// A notice that is a little late, because the reconcile is, does not move the end.
-    private static let tolerance: Duration = .seconds(10)
-
-    /// Nil until the workload has shown the change.
-    package var ownTerm: LeaseStep.Term? {
-        guard let until else { return nil }
-        let length: Duration = duration?.duration ?? until - (from ?? until)
-        let warning: Timestamp = LeaseTerm(from: until + (.zero - length), until: until).warning
-        let noticeAt: Timestamp = policy == nil ? warning : from ?? until
-        return LeaseStep.Term(
-            until: until, noticeAt: noticeAt, shortestNotice: max(.zero, (until - noticeAt) - Self.tolerance),
-            cause: policy.map { "the budget of policy \($0) is spent, so its time ends" } ?? "its lease ends")
+    private mutating func price(_ live: JSONValue, _ pods: LeasedPods?, _ costs: LeaseCosts?) {
+        var (id, size) = (lease.id, max(live.number(at: "spec", "replicas"), live.number(at: "spec", "parallelism")))
+        if let target = live[path: "spec", "scaleTargetRef"], let name = target["name"]?.stringValue {
+            let scaled = ChangeTarget(
+                apiVersion: target["apiVersion"]?.stringValue ?? "apps/v1", kind: target["kind"]?.stringValue ?? "",
+                name: name)
+            (id, size) = (WorkloadID(scaled.kind, name), live.number(at: "status", "currentReplicas"))
+        }
+        (lease.hourly, lease.currency) = (costs?.hourly(of: id), costs?.currency)
+        guard lease.ending.isCreated != true, let lasting = lease.ending.patch.compactMap(\.value.integerValue).max()
+        else { return }
+        let all = Int64(max(1, size + (pods?.surplus.count ?? 0)))
+        lease.hourly = lease.hourly?.scaled(by: max(0, all - max(0, lasting)), over: all)
     }
-}
 
-extension Gate {
-    /// Why ending a workload would harm more than its own work, such as a volume or a disruption budget; nil if not.
-    package static func harm(ofEnding change: TargetChange, under policies: PolicySet) -> String? {
-        let harms: [String] = EffectSearch(DecodedChange(change), under: policies).found.filter { !$0.isOwnWork }.map(
-            \.effect.text)
-        return harms.isEmpty ? nil : "ending it \(harms.inWords)"
-    }
-}
-
-extension WorkloadLease {
-    /// Whether a person has changed the workload since the agent did, although the lease does not say so yet.
-    package func isTakenOver(_ live: JSONValue) -> Bool { ending.takeover(of: live) != nil }
-
-    /// `scales it back to 2 replicas at 2026-12-30T14:00:00Z`, for a sentence that begins with `Interlock`.
-    package var plan: String {
-        "\(ending.words()) " + (until.map { "at \($0)" } ?? "after \(duration?.description ?? "its lease")")
+    /// For a workload that nothing can start again.
+    private mutating func close() {
+        if lease.endedAt == nil { finish() }
+        (lease.stoppedAt, lease.isResumed) = (nil, nil)
     }
 }

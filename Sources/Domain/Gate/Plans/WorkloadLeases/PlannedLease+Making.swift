@@ -29,6 +29,12 @@ extension PlannedLease {
             ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
         guard asked != nil || byDefault != nil || running != nil else { return nil }
         let isAskedAnew: Bool = asked != nil && (ofTask != nil || isNewlyAnnotated)
+        if let running, running.dueAt != nil, !isAskedAnew, running.ending.isRaised(by: change) {
+            throw WorkloadEnding.Refusal(
+                message: "Interlock is ending its last one; wait until its pods are gone, or ask for a new lease")
+        }
+        // Otherwise the agent could give the workload volumes that hold its end.
+        if running?.ending.isCreated == true, change.isStoppable { _ = try WorkloadEnding.stopping(change) }
         do throws(WorkloadEnding.Refusal) {
             if change.state.annotations[InterlockKey.keep] != nil {
                 throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")
@@ -48,6 +54,7 @@ extension PlannedLease {
                 // The increase was admitted without an end, so an end for it adds nothing.
                 lease = PlannedLease(length: asked, ending: recent)
             } else {
+                if isAskedAnew, kinds.mayGrow(by: [change]) { throw WorkloadEnding.keepsGPUs }
                 return nil
             }
             try lease.confirmEnd(of: change, kinds)
@@ -86,8 +93,7 @@ extension PlannedLease {
         var ended = change
         ended.after = change.after?.merging(patch: ending.remainder(for: change.after) ?? [:])
         guard kinds.mayGrow(by: [ended]) else { return }
-        throw WorkloadEnding.Refusal(
-            message: "the change adds GPUs other than by adding replicas, so a lease cannot take them back")
+        throw WorkloadEnding.keepsGPUs
     }
 
     /// The change as if the workload had nothing of the lease yet.
@@ -146,7 +152,11 @@ extension WorkloadLease {
 
     /// Whether the entry is about the target of a change, and has not ended.
     func isAbout(_ change: TargetChange, in place: String) -> Bool {
-        endedAt == nil && namespace == place && kind == change.kind && name == change.target && change.targetUID != nil
+        endedAt == nil && hasTarget(of: change, in: place)
+    }
+
+    func hasTarget(of change: TargetChange, in place: String) -> Bool {
+        namespace == place && kind == change.kind && name == change.target && change.targetUID != nil
             && (uid == nil || uid == change.targetUID)
     }
 

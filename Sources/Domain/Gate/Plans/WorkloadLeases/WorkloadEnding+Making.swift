@@ -19,7 +19,7 @@ extension WorkloadEnding {
         for field in JSONDifference.between(before: before, after: after) {
             let difference = FieldDifference(path: "/spec" + field.path, from: field.from, to: field.to)
             guard let old = field.from?.integerValue, let new = field.to?.integerValue, new > old,
-                sizes.unlisted(among: [difference]).isEmpty
+                sizes.unlisted(among: [difference]).isEmpty || (change.kind == .job && field.path == "/parallelism")
             else { continue }
             let steps: [String] = FieldPath(field.path).steps
             guard !steps.contains(where: { $0.hasPrefix("[") || Int($0) != nil }) else {
@@ -38,7 +38,7 @@ extension WorkloadEnding {
     /// How to stop all of a workload. Nothing but a bare pod is deleted, so a person can resume the work.
     static func stopping(_ change: TargetChange) throws(Refusal) -> WorkloadEnding {
         let spec: JSONValue = change.after ?? [:]
-        let pod: JSONValue? = (spec[path: "jobTemplate", "spec"] ?? spec)[path: "template", "spec"] ?? spec
+        let pod: JSONValue? = Self.pod(in: spec)
         if spec[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete"
             || pod?["volumes"]?.arrayValue?.contains(where: { $0["ephemeral"] != nil }) == true
         {
@@ -46,13 +46,10 @@ extension WorkloadEnding {
         }
         var ending = WorkloadEnding()
         ending.isCreated = true
+        ending.isNew = change.before == nil ? true : change.isResumption && !change.state.isGranted ? false : nil
         switch change.kind.rawValue {
         case "Pod": break
-        // Kueue would resume a Job that is only suspended.
-        case "Job.batch" where change.labels[Queues.label] != nil: ending.patch = ["suspend": true, "parallelism": 0]
         case "Job.batch", "CronJob.batch": ending.patch = ["suspend": true]
-        case _ where change.labels[Queues.label] != nil && spec["replicas"] == nil:
-            throw Refusal(message: "Kueue would resume it")
         case "JobSet.jobset.x-k8s.io", "RayCluster.ray.io", "TrainJob.trainer.kubeflow.org":
             ending.patch = ["suspend": true]
         case "RayJob.ray.io" where spec["shutdownAfterJobFinishes"] == true: ending.patch = ["suspend": true]
@@ -65,6 +62,8 @@ extension WorkloadEnding {
         return ending
     }
 
+    static let keepsGPUs: Refusal = Refusal(
+        message: "the change adds GPUs other than by adding replicas, so a lease cannot take them back")
     private static let deletesVolumes: Refusal = Refusal(message: "ending it would delete volumes")
 
     mutating func add(_ values: JSONValue) { patch = JSONValue.object(patch).merging(patch: values).objectValue ?? [:] }
@@ -72,9 +71,9 @@ extension WorkloadEnding {
     /// Takes back both changes. The earlier one knows the original sizes.
     func following(_ earlier: WorkloadEnding) -> WorkloadEnding {
         guard earlier.isCreated != true, isCreated != true else { return earlier.isCreated == true ? earlier : self }
-        var both = self
+        var both: WorkloadEnding = earlier
+        both.patch = patch
         both.add(.object(earlier.patch))
-        both.marks = earlier.marks
         return both
     }
 
@@ -89,6 +88,9 @@ extension WorkloadEnding {
         }
         return rest(.object(patch), spec)
     }
+
+    /// Whether it suspends the workload, which a queue would undo.
+    package var suspends: Bool { patch["suspend"] != nil || patch["runPolicy"] != nil }
 
     /// For a sentence that begins with `Interlock`: `scales it back to 2 replicas`.
     package func words(isPast: Bool = false) -> String {
@@ -111,6 +113,15 @@ extension TargetChange {
     /// Whether the target is a workload, or the autoscaler of one.
     func isLeasable(_ kinds: WorkloadKinds) -> Bool {
         through == nil && direct?.verb != .connect && (kinds.mayRunPods(kind) || kind == .horizontalPodAutoscaler)
+    }
+
+    /// Whether the workload could be stopped without harm before the change.
+    var isStoppable: Bool {
+        var unchanged: TargetChange = self
+        unchanged.after = before
+        do throws(WorkloadEnding.Refusal) { return try WorkloadEnding.stopping(unchanged).isCreated == true } catch {
+            return false
+        }
     }
 
     var isResumption: Bool {

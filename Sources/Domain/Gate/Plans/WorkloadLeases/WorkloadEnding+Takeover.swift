@@ -1,52 +1,166 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
-/// Finds out whether somebody other than an agent has changed a workload.
+/// Finds out whether a person or a sync tool has taken a workload over.
 ///
-/// Interlock sees every change by an agent, and none by a person. The names of field managers cannot tell the two apart,
-/// because a client chooses its own.
+/// Interlock sees every write of an agent, and notes the state that it leaves. For any other state, the field managers tell a
+/// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
+    enum Takeover: Hashable {
+        case kept, raised, rewritten, requeued
+        case synced(tool: String)
+        /// Another object has its name.
+        case replaced
+
+        var reason: String {
+            switch self {
+            case .kept: "it has the annotation \(InterlockKey.keep)"
+            case .raised: "a person has raised its size or resumed it"
+            case .rewritten: "a person has changed its containers"
+            case .requeued: "a person has activated it in its queue"
+            case .synced(let tool): "\(tool) now syncs it at this size"
+            case .replaced: "somebody has replaced it"
+            }
+        }
+    }
+
     private static let maximumMarks: Int = 32
+    private static let codeFields: [String] = ["image", "command", "args", "env"]
+    private static let podPaths: [[String]] = [["jobTemplate", "spec", "template", "spec"], ["template", "spec"], []]
+    private static let lastApplied: String = "kubectl.kubernetes.io/last-applied-configuration"
 
     /// Notes a state that an agent's change may leave. The earlier ones stay, because the write may be lost.
-    mutating func note(_ spec: JSONValue?, isFirst: Bool = false) {
+    mutating func note(_ spec: JSONValue?, at now: Timestamp, isFirst: Bool = false) {
+        sizes.merge(measuredSizes(of: spec), uniquingKeysWith: max)
+        knownAt = now.withoutFraction
         guard isFirst || !marks.isEmpty, !marks.contains(mark(of: spec)) else { return }
         // Dropping a single mark could make an agent's own state look like a takeover, so this gives up on all of them.
         marks = marks.count < Self.maximumMarks ? marks + [mark(of: spec)] : []
     }
 
-    /// Drops old marks, except for the one that the workload shows.
-    mutating func forgetMarks(besides spec: JSONValue?) {
+    /// Makes a state that is no takeover the one that later states are compared with. No write of an agent may be pending.
+    mutating func accept(_ spec: JSONValue?, at now: Timestamp) {
+        if hasOtherContainers(spec) { note(spec, at: now) }
         let (current, recent) = (mark(of: spec), marks.suffix(8))
         marks.removeAll { $0 != current && !recent.contains($0) }
+        sizes = measuredSizes(of: spec)
     }
 
-    /// Nil unless a person has taken the workload over.
-    func takeover(of live: JSONValue) -> String? {
-        if live[path: "metadata", "annotations", InterlockKey.keep] != nil {
-            return "it has the annotation \(InterlockKey.keep)"
+    /// Reads an ending of 0.4.0, which stopped queued Jobs by their parallelism, and had the replicas in its marks.
+    mutating func upgrade() {
+        if isCreated == true { patch["parallelism"] = nil }
+        let digests = Set(marks.filter { $0.count > 8 }.map { String($0.suffix(8)) })
+        guard !digests.isEmpty else { return }
+        if sizes.isEmpty, patch["replicas"] != nil {
+            sizes["/replicas"] = (0...512).last { digests.contains(Self.digest([$0.json])) }
         }
-        let current: String = mark(of: live["spec"])
-        guard !marks.isEmpty, !marks.contains(current) else { return nil }
-        let isAutoscaled: Bool = (live[path: "metadata", "managedFields"]?.arrayValue ?? []).contains {
-            $0["subresource"] == "scale" && ["kube-controller-manager", "keda"].contains($0["manager"])
-        }
-        let hasSameCode: Bool = marks.contains { $0.prefix(8) == current.prefix(8) }
-        if hasSameCode { return isAutoscaled ? nil : "somebody else has changed its size" }
-        return "somebody else has changed its containers"
+        marks = marks.map { String($0.prefix(8)) }
     }
 
-    /// Only fields that no scheduler, queue or operator rewrites. After a scale-up, a new release of the workload is no
-    /// takeover, so only its size counts.
+    func takeover(of live: JSONValue) -> Takeover? {
+        if live[path: "metadata", "annotations", InterlockKey.keep] != nil { return .kept }
+        guard isDisguised != true else { return nil }
+        let writers: [FieldWriter] = FieldWriter.all(of: live)
+        if let tool = writers.first(where: { $0.syncTool != nil && isClaimed(by: $0, in: live) })?.syncTool {
+            return .synced(tool: tool)
+        }
+        let isRewritten: Bool =
+            hasOtherContainers(live["spec"])
+            && writers.contains {
+                $0.manager.isRunByPerson && $0.hasWritten(after: knownAt) && Self.ownsCode($0)
+            }
+        if isRewritten { return .rewritten }
+        return raisedFields(in: live["spec"]).contains { writers.isSetByPerson(["spec"] + $0) } ? .raised : nil
+    }
+
+    /// Whether a spec differs from all known ones by more than a queue or a scale-down would cause.
+    func isUnknown(_ spec: JSONValue?) -> Bool {
+        isCreated == true ? hasOtherContainers(spec) : !raisedFields(in: spec).isEmpty
+    }
+
+    /// Whether a change starts or adds anything that the end takes back.
+    func isRaised(by change: TargetChange) -> Bool {
+        let before: [String: Int] = measuredSizes(of: change.before)
+        return change.after != nil
+            && measuredSizes(of: change.after).contains { path, size in
+                size > before[path] ?? 0 && (path != "/parallelism" || change.after?["suspend"] != true)
+            }
+    }
+
+    /// Whether an agent's write leaves field managers that would pass for a sync tool, or for a later write of a person.
+    package static func isDisguise(_ object: JSONValue?, replacing old: JSONValue?, at now: Timestamp) -> Bool {
+        let before: [FieldWriter] = FieldWriter.all(of: old)
+        return FieldWriter.all(of: object).contains { writer in
+            if writer.hasWritten(after: now + .seconds(2)) { return true }
+            // A sync tool loses the fields that the agent changes, and otherwise stays as it was.
+            return writer.syncTool != nil
+                && !before.contains {
+                    $0.syncTool == writer.syncTool && $0.time == writer.time
+                        && $0.manager.fields.merging(patch: writer.manager.fields) == $0.manager.fields
+                }
+        }
+    }
+
+    /// Whether a sync tool would undo the end.
+    private func isClaimed(by tool: FieldWriter, in live: JSONValue) -> Bool {
+        if isNew == true { return true }
+        guard let rest = remainder(for: live["spec"]) else { return false }
+        // A client-side apply does not come to own a field whose value it leaves. A manifest that is no JSON claims nothing.
+        var manifest: JSONValue?
+        if tool.owns(["metadata", "annotations", Self.lastApplied]), tool.hasWritten(after: knownAt) {
+            manifest = live[path: "metadata", "annotations", Self.lastApplied]?.stringValue.flatMap {
+                try? JSONValue(parsing: $0)
+            }
+        }
+        return JSONDifference.between(before: nil, after: rest).allSatisfy { field in
+            let steps: [String] = ["spec"] + FieldPath(field.path).steps
+            let committed: JSONValue? = Self.value(at: steps, in: manifest)
+            return tool.owns(steps) || (committed != nil && committed == Self.value(at: steps, in: live))
+        }
+    }
+
+    private static func ownsCode(_ writer: FieldWriter) -> Bool {
+        podPaths.contains { path in
+            (writer.fields(at: ["spec"] + path + ["containers"])?.objectValue ?? [:]).contains { _, container in
+                codeFields.contains { container["f:" + $0] != nil }
+            }
+        }
+    }
+
+    private func raisedFields(in spec: JSONValue?) -> [[String]] {
+        measuredSizes(of: spec).filter { $0.value > sizes[$0.key] ?? .max }.keys.map { FieldPath($0).steps }
+    }
+
+    /// A field that suspends counts as 0 if it does, and otherwise as 1.
+    private func measuredSizes(of spec: JSONValue?) -> [String: Int] {
+        var found: [String: Int] = [:]
+        for field in patch.isEmpty ? [] : JSONDifference.between(before: nil, after: .object(patch)) {
+            let value: JSONValue? = Self.value(at: FieldPath(field.path).steps, in: spec)
+            found[field.path] = Int(clamping: value?.integerValue ?? (value == true ? 0 : 1))
+        }
+        if isCreated == true { found["/parallelism"] = spec?["parallelism"]?.integerValue.map { Int(clamping: $0) } }
+        return found
+    }
+
+    private func hasOtherContainers(_ spec: JSONValue?) -> Bool {
+        let current: String = mark(of: spec)
+        return !marks.isEmpty && !marks.contains { $0.hasPrefix(current) }
+    }
+
+    /// After a scale-up, a new release of the workload is no takeover, so its containers do not count.
     private func mark(of spec: JSONValue?) -> String {
-        let pod: JSONValue? = (spec?[path: "jobTemplate", "spec"] ?? spec)?[path: "template", "spec"] ?? spec
-        let code: [JSONValue] = (isCreated == true ? pod?["containers"]?.arrayValue ?? [] : []).map { container in
-            .array(["image", "command", "args", "env"].map { container[$0] ?? .null })
-        }
-        let sizes: [JSONValue] = JSONDifference.between(before: nil, after: .object(patch)).map { field in
-            let isSize: Bool = field.to?.integerValue != nil && field.path != "/parallelism"
-            return (isSize ? FieldPath(field.path).steps.reduce(spec) { $0?[$1] } : nil) ?? .null
-        }
-        return [code, sizes].map { ContentDigest.sha256(.array($0)).suffix(8) }.joined()
+        let containers: [JSONValue] = isCreated == true ? Self.pod(in: spec)?["containers"]?.arrayValue ?? [] : []
+        return Self.digest(containers.map { container in .array(Self.codeFields.map { container[$0] ?? .null }) })
+    }
+
+    static func pod(in spec: JSONValue?) -> JSONValue? { podPaths.lazy.compactMap { value(at: $0, in: spec) }.first }
+
+    private static func digest(_ values: [JSONValue]) -> String {
+        String(ContentDigest.sha256(.array(values)).suffix(8))
+    }
+
+    private static func value(at steps: [String], in object: JSONValue?) -> JSONValue? {
+        steps.reduce(object) { $0?[$1] }
     }
 }

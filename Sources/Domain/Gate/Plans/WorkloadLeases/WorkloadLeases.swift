@@ -7,6 +7,8 @@ extension [WorkloadLease] {
     /// How long after its admission a task may take to write a workload.
     private static let taskTime: Duration = .seconds(86_400)
 
+    private static let mostEnded: Int = 200
+
     /// Adds or renews the leases of a request whose changes are about to be written.
     ///
     /// - Parameter names: of the objects that the request creates, by their changes.
@@ -15,12 +17,9 @@ extension [WorkloadLease] {
         for decoded in input.changes where decoded.change.through == nil {
             let change: TargetChange = decoded.change
             let pendingUntil: Timestamp = now + (change.direct == nil ? Self.taskTime : WorkloadList.writeTime)
-            for index in indices where self[index].isAbout(change, in: request.namespace) {
-                if change.operation != .delete { self[index].ending.note(change.after) }
-                // It exists, so from now on its absence means that it is gone, and not that it has yet to come.
-                if self[index].ending.isCreated == true, self[index].uid != nil {
-                    self[index].from = self[index].from ?? now
-                }
+            for index in indices
+            where self[index].isFollowed && self[index].hasTarget(of: change, in: request.namespace) {
+                self[index].note(change, under: request.grant, at: now)
             }
             guard let planned = change.state.lease else { continue }
             let place: Int? = firstIndex { $0.policy == nil && $0.isAbout(change, in: request.namespace) }
@@ -28,8 +27,12 @@ extension [WorkloadLease] {
                 place.map { self[$0] } ?? WorkloadLease(of: change, named: names[change.name], in: request)
             if place == nil || lease.ending.patch != planned.ending.patch {
                 lease.ending = planned.ending
-                lease.ending.note(change.after, isFirst: true)
-                if change.before != nil { lease.ending.note(change.before) }
+                lease.ending.note(change.after, at: now, isFirst: true)
+                if change.before != nil { lease.ending.note(change.before, at: now) }
+            }
+            if planned.start != .continued {
+                if lease.ending.suspends, change.isResumption { lease.isResumed = true }
+                if lease.dueAt != nil || lease.postponedUntil != nil { lease.withdrawEnd() }
             }
             lease.pendingUntil = pendingUntil
             lease.version = change.direct == nil ? nil : change.state.resourceVersion
@@ -57,11 +60,16 @@ extension [WorkloadLease] {
     package mutating func forget(at now: Timestamp, isCounted: (WorkloadLease) -> Bool) {
         removeAll { lease in
             guard let ended = lease.endedAt, isCounted(lease) else { return false }
-            return lease.message == nil || now - ended > .seconds(3_600)
+            return !lease.isFollowed && (lease.message == nil || now - ended > .seconds(3_600))
         }
-        let surplus = indices.filter { self[$0].endedAt != nil && isCounted(self[$0]) }.dropLast(
-            WorkloadLease.maximumKept / 5)
-        for index in surplus.reversed() { remove(at: index) }
+        // Each write of an agent pays for the size of the ledger. Nothing but a queue resumes a Job, so those go before others.
+        func rank(_ index: Int) -> (Int, Int) {
+            (!self[index].isFollowed ? 0 : self[index].kind == .job ? 1 : 2, index)
+        }
+        let ended: [Int] = indices.filter { self[$0].endedAt != nil && isCounted(self[$0]) }.sorted {
+            rank($0) < rank($1)
+        }
+        for index in ended.dropLast(Self.mostEnded).sorted(by: >) { remove(at: index) }
     }
 }
 
@@ -73,26 +81,58 @@ extension WorkloadLease {
         apiVersion = change.apiVersion ?? "v1"
         name = created ?? change.target
         uid = change.targetUID ?? change.state.newUID
-        agent = request.agent?.name
+        agent = request.agent?.name ?? request.task?[path: "spec", "agent"]?.stringValue
         user = request.requester
     }
 
-    /// The notice that a budget gives, as long as that of a drain.
-    private static let budgetNotice: Duration = .seconds(900)
+    /// Notes an admitted change of the workload, so that it counts neither as a takeover nor as a return.
+    fileprivate mutating func note(_ change: TargetChange, under active: ActiveGrant?, at now: Timestamp) {
+        if change.operation != .delete { ending.note(change.after, at: now) }
+        // It exists, so from now on its absence means that it is gone, and not that it has yet to come.
+        if ending.isCreated == true, uid != nil { from = from ?? now }
+        guard ending.isRaised(by: change) else { return }
+        guard endedAt != nil else {
+            if change.direct != nil {
+                (pendingUntil, version) = (now + WorkloadList.writeTime, change.state.resourceVersion)
+            }
+            return
+        }
+        stoppedAt = nil
+        if ending.suspends, change.state.lease == nil { isResumed = true }
+        if active?.status.id != grant { grant = nil }
+    }
 
     /// The end of a workload under an exhausted budget; nil if no agent has added anything that can be taken back.
     package init?(ending entry: CountedWorkload, forBudgetOf policy: String, at now: Timestamp) {
-        guard let ending = entry.ending, entry.endedAt == nil, entry.agent != nil else { return nil }
+        guard entry.ending != nil, entry.endedAt == nil, entry.agent != nil else { return nil }
+        self.init(entry)
+        self.policy = policy
+        from = now
+        confirmedAt = now
+        until = now + Self.fullNotice
+    }
+
+    /// Whether it is the lease of that workload, or of its autoscaler.
+    func isOn(_ entry: CountedWorkload) -> Bool {
+        entry.isScaled(by: self)
+            || (entry.namespace == namespace && entry.id == id && entry.uid ?? uid == uid ?? entry.uid)
+    }
+
+    /// False if agents had added more to the workload before the lease.
+    func takesAllBack(of entry: CountedWorkload) -> Bool {
+        ending.isCreated == true || entry.ending.map { $0.patch == ending.patch } ?? true
+    }
+
+    /// Without a time.
+    init(_ entry: CountedWorkload) {
         self.init()
         namespace = entry.namespace
         kind = entry.kind
         apiVersion = entry.apiVersion
         name = entry.name
         agent = entry.agent
-        self.policy = policy
-        self.ending = ending
-        from = now
-        confirmedAt = now
-        until = now + Self.budgetNotice
+        user = entry.user
+        uid = entry.uid
+        ending = entry.ending ?? WorkloadEnding()
     }
 }

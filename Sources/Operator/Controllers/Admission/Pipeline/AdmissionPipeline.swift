@@ -54,6 +54,7 @@ struct AdmissionPipeline: Sendable {
         guard context.role.contains(.admitting) else {
             throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
         }
+        await context.cluster.workloads.refreshUnwatched()
         // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
         let first: Judgment
         switch judge(request, isStored: true, at: now) {

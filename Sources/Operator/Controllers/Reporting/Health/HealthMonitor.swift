@@ -138,6 +138,7 @@ final class HealthMonitor: Sendable {
         observation.objects =
             stuck(in: cluster.tasks, at: observation.now) + stuck(in: cluster.pools, at: observation.now)
             + stuck(in: cluster.agents, at: observation.now)
+        observation.objects += cluster.workloadLeases.compactMap { [now = observation.now] in StuckItem($0, at: now) }
         observation.reported = (journal?.faults ?? []) + (hasLostHalt(at: observation.now) ? [.haltLost] : [])
         let unread: [UnreadWorkloads] = cluster.workloads.unread.filter { $0.hasLasted(period, at: observation.now) }
         if !unread.isEmpty { observation.reported.append(.kindUnreadable) }

@@ -86,7 +86,7 @@ extension WriteJudge {
         if verdict.exceedsGrant {
             // A workload may have finished since it was last read.
             try await WorkloadLeaseReconciler(pipeline: pipeline).follow(in: write.namespace, grants: [task]) {
-                $0.grant == grant.id
+                $0.grant == grant.id && $0.endedAt == nil
             }
             verdict = try await admit(request, of: write).verdict
         }
@@ -136,7 +136,8 @@ extension WriteJudge {
         return grant.owns(top) && top[path: "metadata", "annotations", InterlockKey.keep] == nil
             && !context.cluster.workloadLeases.contains {
                 $0.grant == grant.id && $0.uid == uid
-                    && ($0.isForeign == true || ($0.endedAt == nil && $0.isTakenOver(top)))
+                    && ($0.isForeign == true
+                        || ((top != stored || write.review.isDryRun) && $0.isFollowed && $0.isTakenOver(top)))
             }
     }
 

@@ -52,6 +52,9 @@ struct WriteJudge: Sendable {
                 .denied, because: "a GuardPolicy selects objects by the label \(label), so only a human can change it")
             verdict.isAudited = isAudited
         } else if write.write.isEmpty {
+            do { try await recordManagers(leftBy: write) } catch {
+                return review.answer(undecidedBecause: Self.cause(error), in: context.cluster)
+            }
             return WriteAnswer()
         } else {
             do {
@@ -86,8 +89,15 @@ struct WriteJudge: Sendable {
     }
 
     private func judge(_ write: AgentWrite, isAudited: Bool) async throws -> Judgement {
-        if let earlier = try await attempt(repeatedBy: write) { return .repeats(earlier) }
-        return .new(try await decide(write, isAudited: isAudited))
+        if let earlier = try await attempt(repeatedBy: write) {
+            try await recordManagers(leftBy: write)
+            return .repeats(earlier)
+        }
+        await context.cluster.workloads.refreshUnwatched()
+        try await recordTakeover(before: write)
+        let verdict: WriteVerdict = try await decide(write, isAudited: isAudited)
+        if verdict.passes { try await recordManagers(leftBy: write) }
+        return .new(verdict)
     }
 
     /// The answer if the object of a subresource cannot be read.

@@ -36,7 +36,6 @@ extension SpendLedgerReconciler {
     func endWorkloads(_ update: LedgerUpdate, of policy: CompiledPolicy, at now: Timestamp) async throws {
         guard policy.endsWorkloads, update.usage != nil else { return }
         let (exhausted, cluster) = (update.exhaustedByNodes, context.cluster)
-        let pipeline = AdmissionPipeline(admission: admission, ledgers: ledgers)
         try await ledgers.updateWorkloads { list in
             var due: [WorkloadLease] = list.entries.filter { entry in
                 policy.countsPods(
@@ -51,7 +50,8 @@ extension SpendLedgerReconciler {
                 guard
                     let place = due.firstIndex(where: { $0.namespace == lease.namespace && $0.target == lease.target })
                 else {
-                    list.leases[index] = WorkloadEnder(lease: lease, pipeline: pipeline).canceled(
+                    list.leases[index] = LeaseReporter(context: context).canceled(
+                        lease,
                         because: "its budget no longer ends it")
                     continue
                 }

@@ -8,13 +8,24 @@ import Synchronization
 
 /// Measures the grants of one namespace, and ends the workloads whose lease or grant is over. See `docs/decisions/0046`.
 struct WorkloadLeaseReconciler: Reconciler {
-    /// When the workloads of each namespace were last all read.
+    /// What the last reconcile of each namespace has read.
     final class Memory: Sendable {
-        fileprivate let readings: Mutex<[String: Timestamp]> = Mutex([:])
+        fileprivate let passes: Mutex<[String: Pass]> = Mutex([:])
     }
 
-    /// Workloads are not watched for this, so those that nothing is due for are read this often, to notice a takeover.
+    fileprivate struct Pass {
+        var costs: LeaseCosts?
+        /// When all workloads with a running lease were read, and when those that are kept stopped.
+        var readAt: (running: Timestamp?, stopped: Timestamp?)
+    }
+
+    /// How often the cache is asked whether the pods of a workload have changed, which is a reason to read it.
+    private static let watchingInterval: Duration = .seconds(10)
+    /// The cache shows neither annotations nor pods without GPUs, so every workload is also read this often.
     private static let readingInterval: Duration = .seconds(60)
+    private static let stoppingInterval: Duration = .seconds(3)
+    /// Workloads that are ended at the same time, so that a slow webhook of one does not delay all.
+    private static let width: Int = 8
     /// A task that a restore is about to create again looks deleted for a moment.
     private static let noticeWithoutTask: Duration = .seconds(60)
 
@@ -24,7 +35,10 @@ struct WorkloadLeaseReconciler: Reconciler {
     var context: ControllerContext { pipeline.context }
 
     static func keys(in cluster: ClusterCache) -> [ObjectKey] {
-        Set(cluster.workloadLeases.map(\.namespace) + cluster.openGrants.map(\.key.namespace)).map {
+        Set(
+            cluster.workloadLeases.map(\.namespace) + cluster.openGrants.map(\.key.namespace)
+                + cluster.orderedEnds.map { String($0.prefix { $0 != "/" }) }
+        ).map {
             ObjectKey(name: $0)
         }
     }
@@ -32,23 +46,24 @@ struct WorkloadLeaseReconciler: Reconciler {
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         let namespace: String = key.name
         guard context.role.contains(.admitting), Self.keys(in: context.cluster).contains(key) else {
-            memory.readings.withLock { $0[namespace] = nil }
+            memory.passes.withLock { $0[namespace] = nil }
             return .done
         }
         do {
             try context.cluster.requireOwnKinds()
+            let ordered: Set<String> = context.cluster.orderedEnds
+            if !ordered.isEmpty {
+                try await pipeline.ledgers.updateWorkloads { $0.revoke(ordered, in: namespace, at: context.now()) }
+            }
             let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock {
                 try await measureGrants(in: namespace)
             }
             let now: Timestamp = context.now()
-            let isThorough: Bool = memory.readings.withLock {
-                $0[namespace].map { now - $0 >= Self.readingInterval } ?? true
-            }
-            try await follow(in: namespace, grants: grants) { lease in
-                isThorough || lease.from == nil || lease.pendingUntil != nil || isDue(lease, grants, at: now)
-            }
-            if isThorough { memory.readings.withLock { $0[namespace] = now } }
+            let costs: LeaseCosts? = try await followChanged(in: namespace, grants: grants, at: now)
             try await pipeline.ledgers.updateWorkloads { list in
+                for (index, lease) in list.leases.enumerated() where lease.namespace == namespace {
+                    if let costs { list.leases[index].noteLeftovers(of: grant(of: lease, grants), costs, at: now) }
+                }
                 list.leases.forget(at: now) { lease in
                     guard let id = lease.grant else { return true }
                     let isOpen: Bool = context.cluster.openGrants.contains { $0.status.grant?.id == id }
@@ -104,46 +119,107 @@ struct WorkloadLeaseReconciler: Reconciler {
 
     // MARK: Leases
 
-    /// Reads the workloads of some leases, and takes the next step for each.
-    func follow(in namespace: String, grants: [AgentTask], where isRead: (WorkloadLease) -> Bool) async throws {
-        var updates: [WorkloadLease: WorkloadLease] = [:]
-        var failure: (any Error)?
-        for lease in context.cluster.workloadLeases
-        where lease.namespace == namespace && lease.endedAt == nil && isRead(lease) {
-            // One workload that cannot be read must not keep the others running.
-            do { updates[lease] = try await step(lease, grants) } catch { failure = failure ?? error }
-        }
-        try await pipeline.ledgers.updateWorkloads { list in
-            // An entry that an admission has changed meanwhile is read again.
-            for (index, old) in list.leases.enumerated() {
-                guard let new = updates[old] else { continue }
-                list.leases[index] = new
-                if new.endedAt != nil, new.policy != nil || new.message != nil { list.forgetEnding(of: new) }
-            }
-        }
-        if let failure { throw failure }
+    private func leases(in namespace: String) -> [WorkloadLease] {
+        context.cluster.workloadLeases.filter { $0.namespace == namespace }
     }
 
-    private func step(_ stored: WorkloadLease, _ grants: [AgentTask]) async throws -> WorkloadLease {
-        var lease: WorkloadLease = stored
-        let ender = WorkloadEnder(lease: lease, pipeline: pipeline)
-        if let policy = lease.policy, context.cluster.compiledPolicy(policy)?.endsWorkloads != true {
-            return ender.canceled(because: "policy \(policy) no longer ends workloads")
+    private func costs(in namespace: String) throws -> LeaseCosts? {
+        LeaseCosts(of: leases(in: namespace), in: namespace, try context.cluster.snapshot(at: context.now()))
+    }
+
+    /// Takes the next step for each lease that may have one.
+    private func followChanged(in namespace: String, grants: [AgentTask], at now: Timestamp) async throws -> LeaseCosts?
+    {
+        let last: Pass? = memory.passes.withLock { $0[namespace] }
+        let costs: LeaseCosts? = try costs(in: namespace)
+        let readsRunning: Bool = last?.readAt.running.map { now - $0 >= Self.readingInterval } ?? true
+        let readsStopped: Bool = last?.readAt.stopped.map { now - $0 >= Self.readingInterval * 10 } ?? true
+        try await follow(in: namespace, grants: grants, costs: costs) { lease in
+            if lease.isResumed == true || costs?.differs(from: last?.costs, for: lease) == true { return true }
+            if let endedAt = lease.endedAt {
+                return costs?.hasPods(of: lease) == true || readsStopped
+                    || (readsRunning && now - endedAt < .seconds(3_600))
+            }
+            return readsRunning || lease.from == nil || lease.pendingUntil != nil || isDue(lease, grants, at: now)
         }
-        let term: LeaseStep.Term? = try await confirmedTerm(of: lease, grants)
+        let pass = Pass(
+            costs: costs, readAt: (readsRunning ? now : last?.readAt.running, readsStopped ? now : last?.readAt.stopped)
+        )
+        memory.passes.withLock { $0[namespace] = pass }
+        return costs
+    }
+
+    /// Reads the workloads of some leases, and takes the next step for each.
+    func follow(
+        in namespace: String, grants: [AgentTask], costs known: LeaseCosts? = nil, where isRead: (WorkloadLease) -> Bool
+    ) async throws {
+        let reporter = LeaseReporter(context: context)
+        var updates: [WorkloadLease: WorkloadLease] = [:]
+        var chosen: [WorkloadLease] = leases(in: namespace).filter { $0.isFollowed && isRead($0) }
+        if chosen.isEmpty { return }
+        for lease in chosen where lease.endedAt == nil {
+            guard let policy = lease.policy, context.cluster.compiledPolicy(policy)?.endsWorkloads != true else {
+                continue
+            }
+            updates[lease] = reporter.canceled(lease, because: "policy \(policy) no longer ends workloads")
+        }
+        chosen.removeAll { updates[$0]?.endedAt != nil }
+        let steps: [WorkloadLease: LeaseStep] = try await steps(
+            for: chosen, in: namespace, grants, known ?? costs(in: namespace))
+        var stored: [LeaseStep?] = []
+        try await pipeline.ledgers.updateWorkloads { list in
+            // An entry that an admission has changed meanwhile is read again.
+            for (index, old) in list.leases.enumerated() where old.namespace == namespace {
+                guard let new = steps[old]?.lease ?? updates[old] else { continue }
+                list.leases[index] = new
+                stored.append(steps[old])
+                if old.endedAt == nil, new.endedAt != nil, new.policy != nil || new.message != nil {
+                    list.forgetEnding(of: new)
+                }
+            }
+        }
+        for case let step? in stored { reporter.report(step) }
+    }
+
+    private func steps(for chosen: [WorkloadLease], in namespace: String, _ grants: [AgentTask], _ costs: LeaseCosts?)
+        async throws -> [WorkloadLease: LeaseStep]
+    {
+        let reader = LeaseReader(context, in: namespace)
+        @Sendable func step(_ lease: WorkloadLease, isNeighborShrinking: Bool = false) async throws -> LeaseStep? {
+            try await WorkloadEnder(
+                stored: lease, lease: current(lease, grants), pipeline: pipeline, reader: reader, costs: costs
+            )
+            .step(term: await confirmedTerm(of: lease, grants), isNeighborShrinking: isNeighborShrinking)
+        }
+        var steps: [WorkloadLease: LeaseStep] = [:]
+        try await withThrowingTaskGroup(of: (WorkloadLease, LeaseStep?).self) { group in
+            for (index, lease) in chosen.filter({ $0.ending.isCreated == true }).enumerated() {
+                if index >= Self.width, let (lease, step) = try await group.next() { steps[lease] = step }
+                group.addTask { (lease, try await step(lease)) }
+            }
+            for try await (lease, step) in group { steps[lease] = step }
+        }
+        // One after the other, because they can share a disruption budget.
+        var isShrinking: Bool = leases(in: namespace).contains {
+            $0.ending.isCreated != true && $0.stoppedAt.map { context.now() - $0 < Self.stoppingInterval } == true
+        }
+        for lease in chosen where lease.ending.isCreated != true {
+            steps[lease] = try await step(lease, isNeighborShrinking: isShrinking)
+            if let stop = steps[lease]?.lease.stoppedAt, stop != lease.stoppedAt { isShrinking = true }
+        }
+        return steps
+    }
+
+    /// The lease with what has become of its grant or its task.
+    private func current(_ stored: WorkloadLease, _ grants: [AgentTask]) -> WorkloadLease {
+        var lease: WorkloadLease = stored
         if let grant = grant(of: lease, grants) { lease.until = grant.until }
         if let task = lease.task, lease.grant == nil, lease.from == nil,
             context.cluster.tasks.store[ObjectKey(namespace: lease.namespace, name: task)]?.hasEnded ?? true
         {
             lease.pendingUntil = nil
         }
-        let live: JSONValue?
-        do { live = try await ender.read() } catch let status as Status where status.hasCode(.forbidden) {
-            return ender.blocked(lease, because: "the controller may not read it; an administrator must grant that")
-        }
-        let size: LeasedSize? = lease.grant != nil && lease.pendingUntil != nil ? try await ender.size(of: live) : nil
-        let step = LeaseStep(lease, live: live, size: size, term: term, at: context.now())
-        return try await ender.perform(step, on: live, because: (term ?? step.lease.ownTerm)?.cause ?? "")
+        return lease
     }
 
     private func grant(of lease: WorkloadLease, _ grants: [AgentTask]) -> GrantStatus? {
@@ -164,7 +240,7 @@ struct WorkloadLeaseReconciler: Reconciler {
     /// A cache that lacks a task is no reason to end anything.
     private func confirmedTerm(of lease: WorkloadLease, _ grants: [AgentTask]) async throws -> LeaseStep.Term? {
         let term: LeaseStep.Term? = term(of: lease, grants, at: context.now())
-        guard term != nil, grant(of: lease, grants) == nil else { return term }
+        guard term != nil, lease.stoppedAt == nil, grant(of: lease, grants) == nil else { return term }
         let key = ObjectKey(namespace: lease.namespace, name: lease.task ?? "")
         guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
             return term
@@ -173,24 +249,25 @@ struct WorkloadLeaseReconciler: Reconciler {
     }
 
     private func isDue(_ lease: WorkloadLease, _ grants: [AgentTask], at now: Timestamp) -> Bool {
-        guard let term = term(of: lease, grants, at: now) ?? lease.ownTerm else { return false }
+        guard let term = lease.term(within: term(of: lease, grants, at: now)) else { return false }
+        if lease.isStopping { return true }
         return lease.noticeAt == nil ? term.noticeAt <= now : term.until <= now
     }
 
     private func delay(in namespace: String, grants: [AgentTask], at now: Timestamp) -> Duration {
         let open: [GrantStatus] = grants.compactMap(\.status.grant).filter { $0.endedAt == nil }
-        let leases: [WorkloadLease] = context.cluster.workloadLeases.filter {
-            $0.namespace == namespace && $0.endedAt == nil
-        }
+        let followed: [WorkloadLease] = leases(in: namespace).filter(\.isFollowed)
+        let leases: [WorkloadLease] = followed.filter { $0.endedAt == nil && $0.overdueAt == nil }
         let terms: [LeaseStep.Term] =
-            open.map { $0.term(at: now) } + leases.compactMap { term(of: $0, grants, at: now) ?? $0.ownTerm }
+            open.map { $0.term(at: now) } + leases.compactMap { $0.term(within: term(of: $0, grants, at: now)) }
         var delays: [Duration] = terms.flatMap { [$0.noticeAt, $0.until] }.filter { $0 > now }.map { $0 - now }
         if !open.isEmpty || terms.contains(where: { $0.until <= now }) { delays.append(GrantMeter.interval) }
+        if leases.contains(where: \.isStopping) { delays.append(Self.stoppingInterval) }
         // A direct write is stored within moments. A task can take longer.
         for lease in leases where lease.pendingUntil != nil {
             delays.append(lease.task != nil && lease.grant == nil ? GrantMeter.interval : .seconds(1))
         }
-        return delays.reduce(Self.readingInterval, min)
+        return delays.reduce(followed.isEmpty ? Self.readingInterval : Self.watchingInterval, min)
     }
 }
 

@@ -1,9 +1,18 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
 
 extension ClusterCache {
+    /// The workloads whose end a person has ordered during a present halt, as `namespace/kind/name`.
+    var orderedEnds: Set<String> {
+        let ordering = policies.store.objects.filter {
+            $0.document["metadata"]?["annotations"]?[InterlockKey.endWorkloads] != nil
+        }
+        return Set(ordering.compactMap(\.value).flatMap(EndOrder.workloads))
+    }
+
     /// The names of the enforced policies whose halt is on.
     var haltedPolicies: Set<String> {
         Set(

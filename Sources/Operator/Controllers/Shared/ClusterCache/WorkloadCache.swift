@@ -42,6 +42,7 @@ final class WorkloadCache: Sendable {
         var object: [@Sendable (TargetKind, ObjectKey) -> Void] = []
         var wanted: [@Sendable () -> Void] = []
         var listed: [@Sendable () -> Void] = []
+        var refresh: @Sendable () async -> Void = {}
     }
 
     // Mutexes: watches write, and decisions read.
@@ -70,7 +71,13 @@ final class WorkloadCache: Sendable {
     /// Calls `listener` when a list has ended, so that decisions which waited for it can go on.
     func onListed(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.listed.append(listener) } }
 
+    /// Sets what `refreshUnwatched` does.
+    func onRefresh(_ refresh: @escaping @Sendable () async -> Void) { listeners.withLock { $0.refresh = refresh } }
+
     // MARK: Reading
+
+    /// Call it before a decision. A kind that the controller may list but not watch is unread until a new list has ended.
+    func refreshUnwatched() async { await listeners.withLock { $0.refresh }() }
 
     var existing: WorkloadInventory {
         state.withLock { state in

@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
@@ -64,6 +65,9 @@ struct Queue: Sendable {
         }
         var queue = Queue()
         queue.stuck = try await visit.session.stuckList(at: visit.now)
+        if case .success(let list) = try await visit.ifAllowed({ try await visit.session.workloadList() }) {
+            queue.stuck?.add(list.leases)
+        }
         for kind in [AgentTask.kind, GPUNodePool.kind] { queue = try await visit.reduce(kind, into: queue, add) }
         for agent in try agents.get() { try await add(to: &queue, agent) }
         return queue

@@ -2,7 +2,7 @@ import HTML
 import KubeCore
 import Summaries
 
-/// The tasks and pools that are stuck. Overdue approvals are in the queue below it.
+/// The tasks, pools and leases that are stuck. Overdue approvals are in the queue below it.
 struct StuckCard {
     private static let mostListed = 10
 
@@ -24,7 +24,9 @@ struct StuckCard {
         let title = ConsoleParts.inline([
             ConsoleParts.badge(
                 ConsoleParts.words(ofState: item.reason.rawValue), item.reason.isFailure ? .danger : .wait),
-            ConsoleParts.link(item.subject, to: path), ConsoleParts.time(item.since, now: now),
+            item.reason == .endOverdue
+                ? HTML("strong", [:], HTML(item.subject)) : ConsoleParts.link(item.subject, to: path),
+            ConsoleParts.time(item.since, now: now),
         ])
         return HTML(
             "div", [:], title, HTML("p", [:], HTML(item.message)), ConsoleParts.quiet("Next step: \(item.remedy)"))

@@ -24,6 +24,8 @@ struct HaltPage {
     let scope: String
     let now: Timestamp
 
+    private static let runningWork: String =
+        "What agents have started keeps running. To list and end it, run interlock halt --end-workloads."
     private static let pausedDrains: HTML = "Paused for busy nodes, which continue to incur costs."
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
@@ -78,6 +80,7 @@ struct HaltPage {
                 } ?? ConsoleParts.unknown
             ),
             ("Misses", halt.enforcement == .enforce ? missed.map { HTML($0) } : nil),
+            ("Workloads", halt.enforcement == .enforce ? HTML(Self.runningWork) : nil),
             ("Drains", halt.enforcement == .enforce ? Self.pausedDrains : nil),
         ])
         let form = ConsoleForm.form(
@@ -144,7 +147,7 @@ struct HaltPage {
         let count = stopped(by: nil).map { "Halting all changes would stop \($0) \(scope)." }
         let effects = [
             "Agents could not request changes, no change would be admitted, and no further step would start.",
-            "Nothing would be rolled back: nodes keep running, and leases still expire.",
+            "Nothing would be rolled back: nodes keep running, and leases still expire.", Self.runningWork,
             "Drains of busy nodes would pause, and those nodes would continue to incur costs.",
             missed.map { "The halt would miss \($0)." },
             isEnforcedByServer == false

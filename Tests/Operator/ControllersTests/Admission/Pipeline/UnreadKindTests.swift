@@ -5,6 +5,7 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Summaries
+import Synchronization
 import Testing
 
 @testable import Controllers
@@ -120,6 +121,44 @@ struct UnreadKindTests {
                 #expect(try await Self.answer("more", 2, stage) == .undecided)
                 try await Self.recover(sources, stage)
                 try await poll("the missed change") { try await Self.answer("more", 2, stage) == .denied }
+            }
+        }
+    }
+
+    @Test("a kind that may not be watched is listed again for a decision")
+    func onlyListable() async throws {
+        try await Self.withWork { world, _ in
+            let sources = DisturbedSources(world.cluster.sources, WriteStage.deployment, .onlyListable)
+            try await world.lead(sources) { stage in
+                try await Self.disturb(sources, stage)
+                try await Self.expectUndisturbed(world, stage, "the first list")
+                try await stage.edit(WriteStage.replicas(110), of: "running")
+                try await world.time.advance(by: 3)
+                #expect(try await [.denied, .undecided].contains(Self.answer("more", 2, stage)))
+            }
+        }
+    }
+
+    @Test("a plan that is pending approval outlasts a 403 from an API server that is starting")
+    func briefRefusal() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let isStarting = Mutex(false)
+            let access = FaultyAccess(leases.cluster.controller.access) { _, call in
+                guard call.key.name == "chat", isStarting.withLock({ $0 }) else { return }
+                throw Status(
+                    code: 403, reason: "Forbidden", message: #"User "interlock" cannot get resource "deployments""#)
+            }
+            try await WriteStage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy(WriteStage.asksAlways)
+                try await stage.write(WriteStage.replicas(3))
+                let task = try await stage.waitingTask()
+                isStarting.withLock { $0 = true }
+                try await stage.scenario.approve(task.key, by: "alice", digest: try #require(task.status.plan?.digest))
+                try await stage.cluster.expect(AgentTask.self, task.key, to: "be held") { $0.status.isHeld }
+                isStarting.withLock { $0 = false }
+                try await stage.pass(minutes: 1, step: 1)
+                try await stage.cluster.expectPhase(.applying, of: task.key)
             }
         }
     }

@@ -178,6 +178,16 @@ struct WriteStage: Sendable {
         _ = try await cluster.access.merge(reference(name, kind), patch, into: .object)
     }
 
+    /// A write of the spec that its field manager shows to be a person's.
+    func editWithKubectl(_ spec: JSONValue, of name: String = "chat", _ kind: ResourceKind = deployment) async throws {
+        let manifest: JSONValue = [
+            "apiVersion": .string(kind.apiVersion), "kind": .string(kind.kind), "metadata": ["name": .string(name)],
+            "spec": spec,
+        ]
+        _ = try await cluster.access.apply(
+            reference(name, kind), manifest, as: "kubectl-edit", mode: ApplyMode(isForced: true))
+    }
+
     func tasks() async throws -> [AgentTask] {
         try await cluster.access.list(AgentTask.kind, in: namespace, labelled: nil).map(AgentTask.init(json:))
     }

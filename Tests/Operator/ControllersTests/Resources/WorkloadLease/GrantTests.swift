@@ -36,7 +36,7 @@ struct GrantTests {
             try await stage.expectSpec(of: "mine", Stage.job, "suspend", true)
             try await stage.pass(minutes: 2, step: 1)
             try await stage.cluster.expectPhase(.succeeded, of: task)
-            try await stage.edit(["spec": ["suspend": false]], of: "taken", Stage.job)
+            try await stage.editWithKubectl(["suspend": false], of: "taken", Stage.job)
             try await stage.edit(["spec": ["justification": "more time"]], of: task.name, AgentTask.kind)
             let again = try await stage.cluster.expectPhase(.awaitingApproval, of: task)
             try await stage.scenario.approve(task, by: "bob", digest: try #require(again.status.plan?.digest))

@@ -41,8 +41,11 @@ struct WorkloadLeaseTests {
     func takenOver(isMarked: Bool) async throws {
         try await WriteStage.run(policy: Self.allows) { stage in
             try await Self.started(stage)
-            try await stage.edit(
-                isMarked ? ["metadata": ["annotations": .object([InterlockKey.keep: "true"])]] : WriteStage.replicas(4))
+            if isMarked {
+                try await stage.edit(["metadata": ["annotations": .object([InterlockKey.keep: "true"])]])
+            } else {
+                try await stage.editWithKubectl(["replicas": 4])
+            }
             try await stage.pass(minutes: 5)
             try await stage.expectLease(of: "chat", to: "is given up") { $0.isForeign == true && $0.message != nil }
             try await stage.pass(minutes: 80)
@@ -82,6 +85,14 @@ struct WorkloadLeaseTests {
         try await WriteStage.run(policy: Self.allows) { stage in
             let answer = try await stage.attempt(Self.leased(3, for: length)).answer
             #expect(answer.refusal?.message.contains("cannot have a lease") == true)
+        }
+    }
+
+    @Test("a lease for more GPUs in each pod is denied, and not dropped")
+    func largerPods() async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            let larger = WriteStage.work(WriteStage.deployment, "chat", gpus: 4).merging(patch: Self.leased(2))
+            #expect(try await stage.attempt(larger).answer.refusal?.message.contains("cannot take them back") == true)
         }
     }
 

@@ -57,7 +57,12 @@ extension PackedJSON {
     /// text.
     var endTimeOfPod: String? {
         let containers = ["containerStatuses", "initContainerStatuses"].map { self["status"]?[$0]?.elements ?? [] }
-        return containers.joined().compactMap { $0.string(at: "state", "terminated", "finishedAt") }.max()
-            ?? self["status"]?["conditions"]?.elements?.compactMap { $0.string(at: "lastTransitionTime") }.max()
+        let ends: [[String]] = containers.map { $0.compactMap { $0.string(at: "state", "terminated", "finishedAt") } }
+        // On a lost node, only the init containers have ended.
+        let isComplete: Bool = !ends[0].isEmpty && ends[0].count == containers[0].count
+        let changes: [String]? =
+            isComplete
+            ? nil : self["status"]?["conditions"]?.elements?.compactMap { $0.string(at: "lastTransitionTime") }
+        return (ends[0] + ends[1] + (changes ?? [])).max()
     }
 }

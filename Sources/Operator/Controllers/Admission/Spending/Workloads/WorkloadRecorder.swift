@@ -4,6 +4,7 @@ import JSON
 import KubeCore
 import Logging
 import Planning
+import Synchronization
 
 /// Writes the objects of one kind into the `WorkloadCache`.
 actor WorkloadRecorder {
@@ -24,6 +25,8 @@ actor WorkloadRecorder {
     private var silence: Duration = .zero
     /// Whether a new watch is enough to make the kind current again.
     private var isInterrupted: Bool = false
+    /// The end of the last list, if no watch continues it. A mutex, because a decision must not queue behind the recording of pods.
+    private let unwatchedSince: Mutex<Timestamp?> = Mutex(nil)
 
     init(_ watched: WatchedKind, _ context: ControllerContext) {
         self.watched = watched
@@ -93,6 +96,17 @@ actor WorkloadRecorder {
         guard let lastContact, lastContact < time else { return false }
         report(.pending(.listing))
         return !isListing
+    }
+
+    nonisolated func noteUnwatched() { unwatchedSince.withLock { $0 = context.now() } }
+
+    /// Whether the records are from a list that no watch continues, and that is too old for a decision. True once for each list.
+    nonisolated func takeOutdatedList() -> Bool {
+        unwatchedSince.withLock { since in
+            guard let time = since, context.now() - time > .seconds(2) else { return false }
+            since = nil
+            return true
+        }
     }
 
     /// For a kind that is no longer watched in this role.

@@ -126,6 +126,8 @@ final class WorkloadSource: ObjectSource {
                 }
             }
         }
+        let isReadable: Bool = access.resource != nil && namespaces().tried.contains(where: access.state.isKnown)
+        if access.state == .current || isReadable { recorder.noteUnwatched() }
         // The informer lists again when versions go back. The first bookmark is progress, so it does that without a
         // backoff, and neither logs nor counts a failure.
         let script: [ObjectEvent] = [

@@ -34,6 +34,7 @@ final class WorkloadWatcher: Sendable {
     func run() async {
         let (changes, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         cache.onWantedChange { continuation.yield() }
+        cache.onRefresh { [weak self] in await self?.refreshUnwatched() }
         await cancelWhenGracefulShutdown { [self] in
             // Listing namespace by namespace would otherwise miss some, and the policies would restart every informer.
             for other: any Syncing in [context.cluster.namespaces, context.cluster.policies] {
@@ -59,6 +60,20 @@ final class WorkloadWatcher: Sendable {
         let time: Timestamp = context.now() + .seconds(-2)
         for feed in running.withLock({ $0 }) where await feed.recorder.doubt(unlessConfirmedSince: time) {
             feed.relists.yield()
+        }
+    }
+
+    /// Waits up to two seconds for the lists, so that most decisions need not be made again.
+    private func refreshUnwatched() async {
+        var kinds: Set<TargetKind> = []
+        for feed in running.withLock({ $0 }) where feed.recorder.takeOutdatedList() {
+            await feed.recorder.report(.pending(.listing))
+            feed.relists.yield()
+            kinds.insert(feed.recorder.watched.kind)
+        }
+        for _ in 0..<100 where !kinds.isEmpty {
+            do { try await Task.sleep(for: .milliseconds(20)) } catch { return }
+            kinds.formIntersection(cache.unread.filter(\.isBeingListed).map(\.kind))
         }
     }
 

@@ -58,6 +58,13 @@ extension AgentTask {
             add(.needsDecision, at: since, topic: digest, message: status.message ?? "", verb: "why") { _ in since }
         default: break
         }
+        if let grant = status.grant, grant.workloadCount > 0, let end = grant.endedAt, !showsRestoredRun {
+            var escalation = EscalationMessage(
+                .grantEnded, of: ObjectReference(Self.kind, metadata), at: end, message: grant.summary(at: now))
+            (escalation.agent, escalation.requester) = (spec.agent, grant.user)
+            escalation.command = EscalationCommand.line("why", kind: Self.definition.singular, key: key)
+            occasions.append(EscalationOccasion(escalation, topic: "\(end)", routes: routes) { _ in end })
+        }
         if let deadline, deadline > now, let length = spec.deadline, status.phase?.isEnd == false {
             let warningTime = deadline + (.zero - ApprovalExpiry.warning(before: length.duration))
             add(

@@ -31,6 +31,13 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case needsDecision = "NeedsDecision"
     /// The rollout of an agent's revision waits for a person.
     case rolloutPaused = "RolloutPaused"
+    /// The pods of a workload's lease, or all pods of a grant, are gone.
+    case leaseEnded = "LeaseEnded"
+    case grantEnded = "GrantEnded"
+    /// A workload has lost its end.
+    case leaseTakenOver = "LeaseTakenOver"
+    /// A budget will end a workload, or an end that 0.4.0 had left blocked has a new time.
+    case leaseEnding = "LeaseEnding"
     /// See `StuckItem`.
     case stuck = "Stuck"
 
@@ -42,7 +49,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
             .budgetExhausted, .nodesHeld, .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused, .stuck:
             true
         case .denied, .breakGlassUsed, .drift, .budgetAlert, .circuitBreakerOpen, .rolledBack, .needsDecision,
-            .drainCanceled:
+            .drainCanceled, .leaseEnded, .grantEnded, .leaseTakenOver, .leaseEnding:
             false
         }
     }
@@ -53,7 +60,8 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .notInForce, .halted: true
         case .waitingForApproval, .denied, .approvalExpiring, .deadlineNear, .breakGlassUsed, .reviewOverdue,
             .drift, .budgetAlert, .budgetExhausted, .circuitBreakerOpen, .rolledBack, .needsDecision, .nodesHeld,
-            .nodesLeaving, .drainCanceled, .budgetClosing, .poolsClosed, .rolloutPaused, .stuck:
+            .nodesLeaving, .drainCanceled, .leaseEnded, .grantEnded, .leaseTakenOver, .leaseEnding, .budgetClosing,
+            .poolsClosed, .rolloutPaused, .stuck:
             false
         }
     }
@@ -81,6 +89,10 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
         case .rolloutPaused: "A rollout is waiting for promotion"
+        case .leaseEnded: "A lease has ended"
+        case .grantEnded: "A grant has ended"
+        case .leaseTakenOver: "A workload no longer has an end"
+        case .leaseEnding: "A workload will be stopped"
         case .stuck: "Stuck"
         }
     }

@@ -39,6 +39,7 @@ extension EscalationSource {
                     return []
                 }
                 return policy.escalations(to: [route], now: now)
+            case .ledger(let key) where key.name == SpendLedger.workloadsName: return cluster.leaseEscalations(at: now)
             case .ledger(let key): return cluster.escalations(ofLedger: key, now)
             case .admissionPolicies:
                 guard case .none(let reason) = approvals.trust().trust else { return [] }
@@ -102,7 +103,8 @@ private struct ClusterEscalations: Sendable {
                 labels: labels(of: write.target, in: key.namespace), operation: planned?.operation ?? .apply,
                 before: nil, after: nil)
         }
-        var request = request(task.metadata, changes: changes + writes, provenance: provenance)
+        let grant: [TargetChange] = task.spec.grant.map { [$0.change(for: task.spec.agent)] } ?? []
+        var request = request(task.metadata, changes: changes + writes + grant, provenance: provenance)
         request.agent = agent
         // An unknown agent may match any policy.
         let isAgentKnown = agent != nil
@@ -181,6 +183,7 @@ extension CachedObject<AgentTask> {
     /// Does not decode the task.
     fileprivate var mayHaveEscalations: Bool {
         phase.map { $0 != .succeeded && $0 != .applying && $0 != .verifying } ?? false
-            || document["status"]?["breakGlass"] != nil || !hasEnded && document["spec"]?["deadline"] != nil
+            || document["status"]?["grant"]?["endedAt"] != nil || document["status"]?["breakGlass"] != nil
+            || !hasEnded && document["spec"]?["deadline"] != nil
     }
 }

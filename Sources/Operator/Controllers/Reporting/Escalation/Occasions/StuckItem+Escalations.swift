@@ -4,9 +4,12 @@ import KubeRuntime
 import Summaries
 
 extension StuckItem {
+    var notificationText: String { "\(reason.rawValue): \(message). Next step: \(remedy)" }
+
     /// Nil for an overdue approval, which has the message `WaitingForApproval`.
     var escalationSubject: EscalationSubject? {
         guard reason != .approvalOverdue else { return nil }
+        if reason == .endOverdue { return .ledger(ObjectKey(name: SpendLedger.workloadsName)) }
         guard let kind else { return .controller }
         return kind == AgentTask.kind ? .task(key) : .pool(key)
     }
@@ -26,7 +29,7 @@ extension [StuckItem] {
         return items.filter { $0.escalationSubject == subject }.map { item in
             var escalation = EscalationMessage(
                 .stuck, of: object, at: item.since,
-                message: "\(item.reason.rawValue): \(item.message). Next step: \(item.remedy)")
+                message: item.notificationText)
             escalation.command = "kubectl interlock doctor"
             let topic = "\(item.reason.rawValue) \(item.since)"
             return EscalationOccasion(escalation, topic: topic, routes: routes) { _ in Timestamp(seconds: 0) }

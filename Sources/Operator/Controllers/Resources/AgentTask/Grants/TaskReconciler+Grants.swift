@@ -64,7 +64,7 @@ extension GrantStatus {
         report
             ?? (stoppedAt == nil
                 ? "admitted; agent \(agent) can work under the grant until \(until)"
-                : "\(endText); ending its workloads")
+                : stoppingText)
     }
 }
 

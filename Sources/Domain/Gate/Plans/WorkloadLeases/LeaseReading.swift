@@ -1,0 +1,82 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// What the controller has read for one step of a lease.
+package struct LeaseReading: Sendable {
+    /// The objects that an end depends on. Each list can include some of other workloads.
+    package struct Surroundings: Sendable {
+        package var pods: [JSONValue] = []
+        /// The objects between the workload and its pods.
+        package var owners: [JSONValue] = []
+        /// Kueue's Workloads.
+        package var queued: [JSONValue] = []
+        package var disruptionBudgets: [JSONValue] = []
+        package var autoscalers: [JSONValue] = []
+
+        package init() {}
+    }
+
+    /// Nil if the workload does not exist.
+    package let live: JSONValue?
+    /// What it requests now; nil if that was not asked.
+    package var size: LeasedSize?
+    /// Nil while pods or nodes are unread.
+    package var costs: LeaseCosts?
+    /// Nil if they are not needed, or if `problem` says why they are unknown.
+    package var surroundings: Surroundings?
+    package var problem: String?
+    /// Whether the object is another one with the same name, which has an admission of its own.
+    package var isAdmittedAgain: Bool = false
+    /// The message of a halt that matches the workload.
+    package var halt: String?
+    /// Whether another lease of the namespace has just removed replicas, whose pods may still look ready.
+    package var isNeighborShrinking: Bool = false
+
+    package init(live: JSONValue?) { self.live = live }
+}
+
+/// What the workloads of one namespace cost now, by the meter of the ledgers.
+package struct LeaseCosts: Sendable {
+    private var amounts: [WorkloadID: WorkloadAmount] = [:]
+    let currency: String?
+
+    /// Nil while its pods or their nodes are unread.
+    package init?(of leases: [WorkloadLease], in namespace: String, _ snapshot: Snapshot) {
+        let context: GateContext = snapshot.context
+        guard context.unread(forPodsIn: { $0 == namespace }).isEmpty else { return nil }
+        currency = context.prices.currency
+        for (run, amount) in context.runs(apart: Set(leases.map(\.id)), in: namespace, since: context.now)
+        where run.isRunning(at: context.now) {
+            amounts[run.owner, default: .zero] += amount
+        }
+    }
+
+    /// Nil if its pods have no price.
+    func hourly(of id: WorkloadID) -> Money? { amounts[id]?.hourly == .zero ? nil : amounts[id]?.hourly ?? .zero }
+
+    package func hasPods(of lease: WorkloadLease) -> Bool { amounts[lease.id] != nil }
+
+    package func differs(from earlier: LeaseCosts?, for lease: WorkloadLease) -> Bool {
+        earlier == nil || earlier?.amounts[lease.id] != amounts[lease.id]
+    }
+}
+
+extension GateContext {
+    /// The pods of a namespace, including those on the nodes of pools.
+    ///
+    /// - Parameter tops: the workloads that count by themselves, whatever owns them.
+    func runs(apart tops: Set<WorkloadID>, in namespace: String, since start: Timestamp) -> [PodCosts.Run:
+        WorkloadAmount]
+    {
+        guard let section = commitments.existing[namespace], !tops.isEmpty else { return [:] }
+        let raised: [RaisedWorkload] = tops.map { id in
+            var entry = CountedWorkload()
+            (entry.kind, entry.name, entry.isCreated) = (id.kind, id.name, true)
+            return RaisedWorkload(entry)
+        }
+        return PodCosts(
+            section, since: start, raised: raised, PoolRoom(commitments), prices: prices, includesPools: true
+        ).runs
+    }
+}

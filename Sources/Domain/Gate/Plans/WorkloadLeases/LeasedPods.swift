@@ -1,0 +1,177 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Text
+
+/// The pods of a leased workload, and what starts them. It follows the UIDs in owner references, because labels can match the
+/// pods of others.
+struct LeasedPods {
+    /// Those that run, or may still start.
+    let pods: [NeighborPod]
+    /// Of a CronJob: those that are neither finished nor suspended.
+    let runningJobs: [JSONValue]
+    /// Its unfinished Workloads in Kueue.
+    let queued: [JSONValue]
+    private let owners: [JSONValue]
+    private let lease: WorkloadLease
+    private let live: JSONValue
+    private let surroundings: LeaseReading.Surroundings
+
+    init(of live: JSONValue, _ lease: WorkloadLease, among surroundings: LeaseReading.Surroundings) {
+        (self.live, self.lease, self.surroundings) = (live, lease, surroundings)
+        let candidates: [JSONValue] = surroundings.owners.filter { owner in
+            lease.kind != .cronJob || !Self.isStarted(owner, outsideOf: lease, surroundings.queued)
+        }
+        var uids: Set<String> = [live.objectUID]
+        func isOwned(_ object: JSONValue) -> Bool { object.controllerUID.map(uids.contains) ?? false }
+        for _ in 0..<NamespaceWorkloads.longestChain {
+            let found = Set((candidates + surroundings.pods).filter(isOwned).map(\.objectUID))
+            if found.isSubset(of: uids) { break }
+            uids.formUnion(found)
+        }
+        owners = candidates.filter(isOwned)
+        pods = (lease.kind == .pod ? [live] : surroundings.pods.filter(isOwned)).map(NeighborPod.init).filter {
+            !$0.state.isFinished && ($0.deadline == nil || $0.object[path: "spec", "nodeName"] != nil)
+        }
+        runningJobs =
+            lease.kind != .cronJob ? [] : owners.filter { $0[path: "spec", "suspend"] != true && !$0.isFinishedJob }
+        let starters = Set(([live] + owners).map(\.objectUID))
+        queued = surroundings.queued.filter {
+            starters.contains($0.controllerUID ?? "") && !$0["status"].hasCondition("Finished")
+        }
+    }
+
+    /// Whether a Job of a CronJob was started by hand after the end, or is the owner's in a CronJob that the agent only resumed.
+    private static func isStarted(_ job: JSONValue, outsideOf lease: WorkloadLease, _ queued: [JSONValue]) -> Bool {
+        let isManual: Bool = job[path: "metadata", "annotations", "cronjob.kubernetes.io/instantiate"] == "manual"
+        let created: Timestamp? = job[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
+            Timestamp.init(parsing:))
+        // The end that a budget or a halt orders does not know when the CronJob was resumed.
+        let isOlder: Bool =
+            lease.duration != nil && created.map { $0 + WorkloadList.writeTime < lease.from ?? $0 } ?? false
+        if lease.ending.isNew == false, isManual || isOlder { return true }
+        guard let time = lease.stoppedAt else { return false }
+        return (isManual && created ?? time > time)
+            || FieldWriter.all(of: job).isSetByPerson(["spec", "suspend"], after: time)
+            || queued.contains { $0.controllerUID == job.objectUID && $0.isRequeuedByPerson }
+    }
+
+    var activeInQueue: [JSONValue] { queued.filter { $0[path: "spec", "active"] != false } }
+
+    var isRequeuedByPerson: Bool { queued.contains(where: \.isRequeuedByPerson) }
+
+    /// An autoscaler changes the replicas at any time, so it is unknown whether a person has raised or lowered them.
+    var isAutoscaled: Bool {
+        surroundings.autoscalers.contains {
+            $0[path: "spec", "scaleTargetRef", "kind"] == .string(lease.kind.name)
+                && $0[path: "spec", "scaleTargetRef", "name"] == .string(lease.name)
+        }
+    }
+
+    // MARK: Pods beyond the spec
+
+    private var replicas: Int { live.number(at: "spec", lease.kind == .job ? "parallelism" : "replicas") }
+
+    /// The pods that the workload's present spec does not explain.
+    var surplus: [NeighborPod] {
+        if lease.ending.isCreated == true { return pods }
+        if lease.kind == .statefulSet { return pods.filter { position(of: $0) >= replicas } }
+        guard ["Deployment", "ReplicaSet", "ReplicationController", "Job"].contains(lease.kind.name) else { return [] }
+        let staying: [NeighborPod] = pods.filter { $0.deadline == nil }
+        return Array((staying + pods.filter { $0.deadline != nil }).dropFirst(replicas + surge))
+    }
+
+    /// For a kind whose pods Interlock cannot tell apart: whether its status reports more replicas than its spec allows.
+    var reportsSurplus: Bool {
+        if lease.kind == .horizontalPodAutoscaler {
+            return live.number(at: "status", "currentReplicas") > live.number(at: "spec", "maxReplicas")
+        }
+        return lease.ending.isCreated != true && lease.kind.group.contains(".") && lease.ending.patch["replicas"] != nil
+            && live.number(at: "status", "replicas") > replicas + surge
+    }
+
+    /// The pods that a rollout adds are not the lease's.
+    private var surge: Int {
+        let sizes: [Int] = owners.map { $0.number(at: "spec", "replicas") }.filter { $0 > 0 }
+        return sizes.count > 1 && lease.kind.name != "LeaderWorkerSet" ? max(0, sizes.reduce(0, +) - replicas) : 0
+    }
+
+    /// Of a StatefulSet's pod, counted from its first.
+    private func position(of pod: NeighborPod) -> Int {
+        let ordinal: Int32? = pod.object.objectName.split(separator: "-").last.flatMap { Int32($0) }
+        return Int(ordinal ?? 0) - (live["spec"]?.number(at: "ordinals", "start") ?? 0)
+    }
+
+    /// The surplus pods that Interlock deletes itself, and why it leaves others.
+    var removal: (pods: [NeighborPod], obstacle: String?) {
+        let running: [NeighborPod] = surplus.filter { $0.deadline == nil }
+        guard lease.ending.isCreated != true else { return (running, nil) }
+        // Other controllers choose their surplus themselves, and nothing keeps them from deleting it.
+        guard lease.kind == .statefulSet else { return ([], nil) }
+        let unready: [NeighborPod] = running.filter { !$0.isServing }
+        if unready.count == running.count { return (running, nil) }
+        if replicas > 0, serving(at: replicas) == 0 {
+            return (unready, "the pods that the lease added are its last ready ones")
+        }
+        guard let need = disruptionNeed, serving(at: replicas) < need.pods else { return (running, nil) }
+        return (unready, need.text)
+    }
+
+    // MARK: Disruption budgets
+
+    /// The ready pods that remain with so many replicas. A Deployment removes unready pods first.
+    private func serving(at replicas: Int) -> Int {
+        lease.kind == .statefulSet
+            ? pods.count { $0.isServing && position(of: $0) < replicas } : min(replicas, pods.count(where: \.isServing))
+    }
+
+    /// How many of its ready pods the strictest budget needs. One with a percentage or with `maxUnavailable` shrinks with the
+    /// workload, so only a fixed minimum counts.
+    var disruptionNeed: (pods: Int, isShared: Bool, text: String)? {
+        let all: [NeighborPod] = surroundings.pods.map(NeighborPod.init).filter(\.isServing)
+        let needs: [(pods: Int, isShared: Bool, text: String)] = surroundings.disruptionBudgets.compactMap { budget in
+            let (selector, minimum) = (budget[path: "spec", "selector"], budget.number(at: "spec", "minAvailable"))
+            let own: Int = pods.count { $0.isServing && selector.selects($0.labels) }
+            guard own > 0, minimum > 0 else { return nil }
+            let others: Int = all.count { selector.selects($0.labels) } - own
+            return (
+                min(own, minimum - others), others > 0,
+                "PodDisruptionBudget \(budget.objectName) requires \(NumberText.count(minimum, "ready pod"))"
+            )
+        }
+        return needs.max { $0.pods < $1.pods }
+    }
+
+    /// The fewest replicas from `wanted` on that leave the disruption budgets their pods.
+    func fewestReplicas(from wanted: Int) -> Int {
+        guard let need = disruptionNeed, serving(at: wanted) < need.pods else { return wanted }
+        let sizes: [Int] = lease.kind == .statefulSet ? pods.map { position(of: $0) + 1 }.sorted() : [need.pods]
+        return min(replicas, sizes.first { serving(at: $0) >= need.pods } ?? replicas)
+    }
+}
+
+extension NeighborPod {
+    /// The end of its grace period; nil unless it is being deleted.
+    var deadline: Timestamp? {
+        object[path: "metadata", "deletionTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
+    }
+}
+
+extension JSONValue {
+    var objectUID: String { self[path: "metadata", "uid"]?.stringValue ?? "" }
+    var isFinishedJob: Bool { self["status"].hasCondition("Complete") || self["status"].hasCondition("Failed") }
+
+    func number(at part: String, _ field: String) -> Int { Int(Int32(clamping: self[part]?[field]?.integerValue ?? 0)) }
+
+    fileprivate var objectName: String { self[path: "metadata", "name"]?.stringValue ?? "" }
+
+    fileprivate var controllerUID: String? {
+        self[path: "metadata", "ownerReferences"]?.arrayValue?.first { $0["controller"] == true }?["uid"]?.stringValue
+    }
+
+    /// Of a Workload of Kueue.
+    fileprivate var isRequeuedByPerson: Bool {
+        self[path: "metadata", "annotations", InterlockKey.deactivated] != nil && self[path: "spec", "active"] != false
+            && FieldWriter.all(of: self).isSetByPerson(["spec", "active"])
+    }
+}

@@ -1,0 +1,209 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@testable import Gate
+
+@Suite("The end of a workload")
+struct LeaseStepTests {
+    private static let budget: JSONValue = [
+        "metadata": ["name": "serving"], "spec": ["minAvailable": 3, "selector": [:]],
+    ]
+
+    @Test("the agent's own workload stops beside a disruption budget, and has ended only when its pods are gone")
+    func own() {
+        var world = LeaseWorld()
+        world.around.disruptionBudgets = [Self.budget]
+        world.around.pods.append(LeaseWorld.pod(9, owner: "other"))
+        world.reachEnd()
+        #expect(world.replicas == 0 && world.lease.isStopping)
+        #expect(world.step().deletedPods == [])
+        #expect(world.step(after: 10).deletedPods == ["work-0", "work-1", "work-2", "work-3"])
+        world.around.pods[0]["metadata"]?["deletionTimestamp"] = (world.now + .seconds(600)).json
+        world.around.pods.removeSubrange(1...3)
+        #expect(world.step(after: 600).lease.overdueAt == nil)
+        #expect(world.step(after: 40).lease.summary.contains("after their grace period"))
+        world.around.pods.removeFirst()
+        world.step()
+        #expect(world.lease.endedAt == world.now && world.lease.overdueAt == nil)
+    }
+
+    @Test("added replicas wait for a halt unless a person ends them, and shrink as far as a disruption budget allows")
+    func added() {
+        var world = LeaseWorld(lasting: 1)
+        (world.halt, world.around.disruptionBudgets) = ("halted", [Self.budget])
+        world.reachEnd()
+        #expect(world.replicas == 4 && world.lease.overdueAt != nil)
+        world.lease.isRevoked = true
+        world.step()
+        #expect(world.replicas == 3 && world.lease.summary.contains("serving requires 3 ready pods"))
+        world.around.disruptionBudgets = []
+        world.step()
+        #expect(world.replicas == 1 && world.lease.overdueAt == nil)
+    }
+
+    @Test("the last ready pods of another's workload are not deleted")
+    func lastReady() {
+        var world = LeaseWorld(lasting: 1)
+        world.around.pods = (0..<4).map { LeaseWorld.pod($0, isReady: $0 == 2) }
+        world.reachEnd()
+        #expect(world.step(after: 10).deletedPods == ["work-1", "work-3"])
+        #expect(world.lease.summary.contains("last ready"))
+    }
+
+    @Test("no end deletes a volume")
+    func volumes() {
+        var world = LeaseWorld()
+        world.write(
+            ["volumeClaimTemplates": [[:]], "persistentVolumeClaimRetentionPolicy": ["whenScaled": "Delete"]], as: "x")
+        #expect(world.reachEnd().writes == [])
+        #expect(world.lease.overdueAt != nil)
+    }
+
+    private static let edits: [(String, JSONValue, Bool)] = [
+        ("kubectl", ["replicas": 5], true), ("kubectl", ["replicas": 2], false), ("k3s", ["replicas": 5], false),
+        ("kubectl-set", LeaseWorld.image("new"), true), ("Reloader", LeaseWorld.image("new"), false),
+        ("kustomize-controller", ["replicas": 4], true),
+    ]
+
+    @Test("only a person who raises or rewrites it, or a sync tool, takes it over", arguments: edits)
+    func takeover(manager: String, spec: JSONValue, isTaken: Bool) {
+        var world = LeaseWorld()
+        world.write(spec, as: manager)
+        var byAgent = world
+        byAgent.lease.ending.note(world.live["spec"], at: world.now)
+        byAgent.lease.ending.isDisguised = WorkloadEnding.isDisguise(world.live, replacing: nil, at: world.now)
+        world.reachEnd()
+        byAgent.reachEnd()
+        #expect((world.lease.isForeign == true) == isTaken && (world.replicas == 0) != isTaken)
+        #expect(byAgent.replicas == 0)
+    }
+
+    @Test(
+        "pods that a controller brings back are stopped again, which is overdue if it goes on; a person can start them")
+    func comeback() {
+        var world = LeaseWorld()
+        world.around.pods = []
+        world.reachEnd()
+        world.step()
+        for wait in [86_400, 15, 15, 15] {
+            #expect(world.lease.endedAt != nil)
+            world.write(["replicas": 1], as: "keda")
+            world.step(after: wait)
+            world.step()
+            #expect(world.replicas == 0)
+        }
+        #expect(world.lease.summary.contains("keeps starting"))
+        world.write(["replicas": 4], as: "kubectl")
+        world.step(after: 15)
+        #expect(world.replicas == 4 && world.lease.isForeign == true && world.lease.overdueAt == nil)
+    }
+
+    @Test("a queued Job is deactivated and keeps its size, also under a lease of 0.4.0")
+    func queued() {
+        var world = LeaseWorld(.job)
+        world.lease.ending.patch["parallelism"] = 0
+        let workload: JSONValue = ["metadata": ["ownerReferences": [["uid": "w", "controller": true]]]]
+        world.around.queued = [workload]
+        #expect(world.reachEnd().writes == [.setActive(workload, false)])
+        world.around.queued[0]["spec"] = ["active": false]
+        world.step()
+        #expect(world.live[path: "spec", "suspend"] == true && world.live[path: "spec", "parallelism"] == 4)
+    }
+
+    @Test("an end that 0.4.0 left blocked gets a full notice")
+    func upgrade() {
+        var world = LeaseWorld()
+        (world.lease.noticeAt, world.lease.message) = (world.now, "Interlock cannot end it now: a halt")
+        #expect(world.step(after: 86_400).notice?.contains(InterlockKey.keep) == true)
+        #expect(world.step(after: 899).writes == [])
+        world.step(after: 1)
+        #expect(world.replicas == 0)
+    }
+
+    @Test("the marks of 0.4.0 still tell a raise from the leased size", arguments: [2, 3])
+    func releasedMarks(replicas: Int) throws {
+        var world = LeaseWorld(lasting: 1)
+        world.lease.ending = try WorkloadEnding(json: [
+            "marks": ["1202b945c0bc222b", "1202b9458e4d7f22"], "patch": ["replicas": 1],
+        ])
+        world.write(["replicas": replicas.json], as: "kubectl")
+        world.reachEnd()
+        #expect(world.replicas == (replicas == 2 ? 1 : 3))
+    }
+
+    @Test("a refused write is overdue at once, and a workload that cannot be read after half a minute")
+    func failures() {
+        var world = LeaseWorld()
+        var step = world.reachEnd()
+        step.fail(because: "a webhook", isLasting: true)
+        #expect(step.lease.overdueAt != nil && step.lease.stoppedAt == nil)
+        let unread = [5, 35].map {
+            LeaseStep(step.earlier, unreadableBecause: "500", term: nil, at: world.now + .seconds($0))
+        }
+        #expect(unread.map { $0.lease.overdueAt != nil } == [false, true])
+    }
+
+    @Test("a forecast stops with the lease or the grant's money, but not with an overdue end")
+    func forecast() throws {
+        var world = PodWorld()
+        world.run("a", PodWorld.pod(gpus: 1), on: "big")
+        let context = world.context
+        var (commitments, lease, entry) = (context.commitments, LeaseWorld().lease, CountedWorkload())
+        (lease.namespace, lease.kind, lease.name, lease.task, lease.until) = (
+            "shop", .pod, "a", "t", world.now + .seconds(7_200)
+        )
+        (entry.namespace, entry.kind, entry.name, entry.task) = ("shop", .pod, "a", "t")
+        (commitments.leases, commitments.workloads) = ([lease], [entry])
+        func ends() throws -> [Timestamp?] {
+            try Snapshot(context.with(commitments)).podUsage(for: SpendLedgerStatus(), of: nil, since: context.now)
+                .usage.flatMap(\.nodes).map(\.until)
+        }
+        #expect(try ends() == [lease.until])
+        commitments.grants = [GrantReserve(namespace: "shop", task: "t", agent: "a", until: world.now, left: Money(12))]
+        #expect(try ends() == [world.now + .seconds(3_600)])
+        commitments.leases[0].overdueAt = world.now
+        #expect(try ends() == [nil])
+    }
+
+    @Test("the end of a CronJob that the agent resumed leaves the owner's Jobs")
+    func ownersJobs() {
+        var world = LeaseWorld(.job)
+        (world.lease.kind, world.lease.ending.isNew, world.lease.duration) = (.cronJob, false, .hours(1))
+        world.around.owners = [(-600, ""), (60, "manual"), (120, "")].map { start, origin in
+            let metadata: JSONValue = [
+                "uid": .string("j\(start)"), "creationTimestamp": (world.now + .seconds(start)).json,
+                "annotations": ["cronjob.kubernetes.io/instantiate": origin.json],
+                "ownerReferences": [["uid": "w", "controller": true]],
+            ]
+            return ["metadata": metadata]
+        }
+        #expect(Array(world.reachEnd().writes.dropFirst()) == [.suspend(job: world.around.owners[2])])
+    }
+
+    @Test("a halt lists all that agents have added: also before a lease, and what Interlock cannot take back")
+    func agentWork() {
+        let lease = LeaseWorld(lasting: 2).lease
+        var entry = CountedWorkload()
+        (entry.kind, entry.name, entry.agent) = (lease.kind, "larger-pods", "bot")
+        var scaled = entry
+        (scaled.name, scaled.ending) = (lease.name, LeaseWorld(lasting: 1).lease.ending)
+        var list = WorkloadList([entry, scaled])
+        list.leases = [lease]
+        #expect(AgentWork.all(in: list, currency: nil).map(\.canEnd) == [false, true])
+        list.revoke([lease.orderKey], in: "", at: Fixture.now)
+        #expect(list.leases.map(\.ending.patch) == [["replicas": 1]])
+    }
+
+    @Test("an order to end workloads applies only to the halt in which it was given")
+    func order() {
+        var policy = GuardPolicy(metadata: ObjectMeta(name: "interlock-halt", namespace: ""), spec: GuardPolicySpec())
+        policy.spec.halt = true
+        policy.metadata.annotations[InterlockKey.endWorkloads] = EndOrder.text(
+            for: [AgentWork(LeaseWorld().lease)], on: policy.metadata)
+        #expect(EndOrder.workloads(endedBy: policy).count == 1)
+        policy.metadata.generation += 2
+        #expect(EndOrder.workloads(endedBy: policy) == [])
+    }
+}
