@@ -16,7 +16,8 @@ def patiently(send):
         try:
             return send()
         except Refusal as refusal:
-            passes = refusal.code >= 500 or re.search(r"cannot \w+ resource|no admitted AgentConfig", str(refusal))
+            causes = r"cannot \w+ resource|no admitted AgentConfig|webhook did not answer"
+            passes = refusal.code >= 500 or re.search(causes, str(refusal))
             if not passes or time.time() > end:
                 raise
             time.sleep(1)

@@ -65,7 +65,7 @@ extension Controllers {
         }
         // A halt can order ends, and its end resumes those that it has paused.
         workloadLeases.watch(cluster.policies) {
-            $0.changesSpec || !cluster.orderedEnds.isEmpty ? WorkloadLeaseReconciler.keys(in: cluster) : []
+            $0.changesSpec || $0.changesEndOrder ? WorkloadLeaseReconciler.keys(in: cluster) : []
         }
     }
 

@@ -57,10 +57,11 @@ struct Controllers: Sendable {
             traceID: (@Sendable (ObjectKey) -> String?)? = nil, floodDepth: Int = .max,
             lowersLimits: Bool = false,
             share: (@Sendable (ObjectKey) -> WorkShare)? = nil,
+            workers: Int = configuration.workers,
             _ make: @escaping @Sendable (ControllerServices) -> any Reconciler
         ) -> Controller {
             let led = leadership.map { LedReconciler(leadership: $0, services: services, make: make) }
-            var settings = Controller.Configuration(workers: configuration.workers, backoff: configuration.backoff)
+            var settings = Controller.Configuration(workers: workers, backoff: configuration.backoff)
             if lowersLimits { settings.backoff.maximum = min(settings.backoff.maximum, Self.longestBackoffOfLimits) }
             settings.traceID = traceID
             settings.share = share ?? { WorkShare(group: $0.namespace) }
@@ -142,8 +143,10 @@ struct Controllers: Sendable {
                 context: services.context, admission: services.admission, cache: services.capacity,
                 queryErrors: services.queryErrors, usage: usage, memory: memory)
         }
+        // A pass mostly waits for the API server, and an end must not wait for the passes of other namespaces.
         workloadLeases = register(
-            "workloadlease", objects: { WorkloadLeaseReconciler.keys(in: cluster) }, lowersLimits: true
+            "workloadlease", objects: { WorkloadLeaseReconciler.keys(in: cluster) }, lowersLimits: true,
+            workers: configuration.workers * 8
         ) {
             [memory = WorkloadLeaseReconciler.Memory()] services in
             WorkloadLeaseReconciler(pipeline: services.pipeline, memory: memory)

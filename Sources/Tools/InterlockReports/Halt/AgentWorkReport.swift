@@ -18,12 +18,12 @@ package struct AgentWorkReport {
         total.hourly = work.compactMap(\.lease.hourly).reduce(.zero, +)
         total.currency = work.lazy.compactMap(\.lease.currency).first
         let bound: String =
-            work.contains { $0.lease.hourly == nil } ? "more than " : work.allSatisfy(\.isLeased) ? "" : "up to "
+            work.contains { $0.lease.hourly == nil } ? "more than " : work.allSatisfy(\.isLeased) ? "" : "about "
         let cost: String = total.hourly == .zero ? "" : ", for \(bound)\(total.costText)"
         return ["Agents still run \(NumberText.count(work.count, "workload"))\(cost):"]
             + work.map { item in
                 let lease: WorkloadLease = item.lease
-                let estimate: String = item.isLeased || lease.hourly == nil ? "" : "up to "
+                let estimate: String = item.isLeased || lease.hourly == nil ? "" : "about "
                 return "  "
                     + printable(
                         "\(lease.namespace)/\(lease.title) of \(lease.agent ?? "an agent") (\(estimate)\(lease.costText)): \(Self.state(of: item))"

@@ -141,6 +141,12 @@ public struct WorkloadList: Sendable, Hashable {
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
                 entries[index].ending?.note(change.after, at: input.context.now)
+                // The agent has taken its replicas back itself, so later ones are somebody else's.
+                if let ending = entries[index].ending, ending.isCreated != true,
+                    ending.remainder(for: change.after) == nil
+                {
+                    (entries[index].ending, entries[index].isReleased) = (nil, true)
+                }
             }
         }
     }
@@ -311,7 +317,9 @@ extension WorkloadChange {
         var earlier: WorkloadEnding? = counted?.uid ?? change.targetUID == change.targetUID ? counted?.ending : nil
         earlier?.note(change.after, at: now)
         let added: WorkloadEnding?
-        do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch { return nil }
+        do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch {
+            return earlier?.isCreated == true ? earlier : nil
+        }
         guard var both = earlier.flatMap({ added?.following($0) }) ?? added else { return earlier }
         if both.patch != earlier?.patch { both.note(change.after, at: now, isFirst: true) }
         return both

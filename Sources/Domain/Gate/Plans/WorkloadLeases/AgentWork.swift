@@ -44,6 +44,7 @@ package struct AgentWork: Sendable, Hashable {
 
     /// Whether a policy may match it. Groups and risk classes are not recorded, so they exclude nothing.
     package func mayMatch(_ match: PolicyMatch, namespaceLabels: [String: String]?) -> Bool {
+        guard match.namespaceAnswer(lease.namespace, labels: namespaceLabels) != .no else { return false }
         var match: PolicyMatch = match
         match.agents?.riskClasses = []
         if lease.agent == nil { match.agents = nil }

@@ -33,6 +33,9 @@ extension PlannedLease {
             throw WorkloadEnding.Refusal(
                 message: "Interlock is ending its last one; wait until its pods are gone, or ask for a new lease")
         }
+        if running?.grant != nil, isAskedAnew {
+            throw WorkloadEnding.Refusal(message: "it ends with its grant; extend the grant instead")
+        }
         // Otherwise the agent could give the workload volumes that hold its end.
         if running?.ending.isCreated == true, change.isStoppable { _ = try WorkloadEnding.stopping(change) }
         do throws(WorkloadEnding.Refusal) {
@@ -49,7 +52,15 @@ extension PlannedLease {
                     ending: added?.following(running.ending) ?? running.ending,
                     start: isAskedAnew ? .renewed : .continued, since: running.from)
             } else if let added, let length = asked ?? byDefault {
-                lease = PlannedLease(length: length, ending: added)
+                // A workload that stopped with its last lease is still the agent's own.
+                let isOwn: Bool =
+                    added.isCreated != true
+                    && context.commitments.leases.contains {
+                        $0.ending.isCreated == true && $0.isForeign != true
+                            && $0.hasTarget(of: change, in: request.namespace)
+                            && $0.ending.remainder(for: change.before) == nil
+                    }
+                lease = PlannedLease(length: length, ending: isOwn ? try .stopping(change) : added)
             } else if let asked, isNewlyAnnotated, let recent = try recentEnding(of: change, in: request, context) {
                 // The increase was admitted without an end, so an end for it adds nothing.
                 lease = PlannedLease(length: asked, ending: recent)
@@ -80,8 +91,15 @@ extension PlannedLease {
         throws(WorkloadEnding.Refusal) -> WorkloadEnding?
     {
         let own = OwnChanges(decoded: DecodedChange(change), request: request, context: context)
-        if own.isCreation { return try .stopping(change) }
-        guard let replicas = own.earlierReplicas else { return nil }
+        // The history of the hour does not show what a person has added or taken over since.
+        let entry: CountedWorkload? = context.commitments.workloads.first { $0.isTarget(of: change, in: request) }
+        let lasting: Int64? = entry?.ending?.isCreated == true ? nil : entry?.ending?.patch["replicas"]?.integerValue
+        let wasTaken: Bool = context.commitments.leases.contains {
+            $0.isForeign == true && $0.hasTarget(of: change, in: request.namespace)
+        }
+        if entry?.isReleased == true || (wasTaken && lasting == nil) { return nil }
+        if own.isCreation, lasting ?? 0 == 0 { return try .stopping(change) }
+        guard let replicas = own.earlierReplicas.map({ max($0, Int(clamping: lasting ?? 0)) }) else { return nil }
         var earlier = change
         earlier.before?["replicas"] = replicas.json
         return try .of(earlier, context.policies.workloadKinds)

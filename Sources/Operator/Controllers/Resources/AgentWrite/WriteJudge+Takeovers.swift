@@ -9,6 +9,17 @@ extension WriteJudge {
     func recordTakeover(before write: AgentWrite) async throws {
         guard !write.review.isDryRun, let stored = write.write.stored else { return }
         let uid: String? = stored[path: "metadata", "uid"]?.stringValue
+        let entries: [CountedWorkload] = context.cluster.workloadLedger.current?.status.workloads ?? []
+        let entry: CountedWorkload? = entries.first {
+            $0.name == write.review.key.name && $0.namespace == write.namespace && $0.kind == write.write.target.kind
+                && $0.endedAt == nil
+        }
+        // What a budget or a halt would take back has no lease that notices a takeover.
+        if let unleased = entry.flatMap({ WorkloadLease(ending: $0, forBudgetOf: "", at: context.now()) }),
+            unleased.isTakenOver(stored)
+        {
+            try await pipeline.ledgers.updateWorkloads { $0.forgetEnding(of: unleased) }
+        }
         func isTaken(_ lease: WorkloadLease) -> Bool {
             lease.uid == uid && lease.isFollowed && lease.isTakenOver(stored)
         }

@@ -49,9 +49,11 @@ actor LeaseReader {
     func surroundings(of live: JSONValue, _ lease: WorkloadLease) async throws -> LeaseReading.Surroundings {
         var found = LeaseReading.Surroundings()
         guard ![.pod, .horizontalPodAutoscaler].contains(lease.kind) else { return found }
-        let selector: String? = live[path: "spec", "selector", "matchLabels"]?.objectValue?.map {
-            "\($0.key)=\($0.value.stringValue ?? "")"
-        }.joined(separator: ",")
+        // The selector of a job need not cover all pods that it owns.
+        let selector: String? = (lease.ending.suspends ? nil : live[path: "spec", "selector", "matchLabels"])?
+            .objectValue?.map {
+                "\($0.key)=\($0.value.stringValue ?? "")"
+            }.joined(separator: ",")
         if lease.ending.isCreated != true { found.disruptionBudgets = try await list(.podDisruptionBudget) }
         // A disruption budget also counts the pods of other workloads.
         found.pods = try await list(.pod, labelled: found.disruptionBudgets.isEmpty ? selector : nil)

@@ -52,15 +52,15 @@ struct WorkloadLeaseReconciler: Reconciler {
         do {
             try context.cluster.requireOwnKinds()
             let ordered: Set<String> = context.cluster.orderedEnds
-            if !ordered.isEmpty {
-                try await pipeline.ledgers.updateWorkloads { $0.revoke(ordered, in: namespace, at: context.now()) }
+            if ordered.contains(where: { $0.hasPrefix(namespace + "/") }) {
+                try await update { $0.revoke(ordered, in: namespace, at: context.now()) }
             }
             let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock {
                 try await measureGrants(in: namespace)
             }
             let now: Timestamp = context.now()
             let costs: LeaseCosts? = try await followChanged(in: namespace, grants: grants, at: now)
-            try await pipeline.ledgers.updateWorkloads { list in
+            try await update { list in
                 for (index, lease) in list.leases.enumerated() where lease.namespace == namespace {
                     if let costs { list.leases[index].noteLeftovers(of: grant(of: lease, grants), costs, at: now) }
                 }
@@ -76,6 +76,14 @@ struct WorkloadLeaseReconciler: Reconciler {
         } catch is NotReady {
             return .outdatedCache
         }
+    }
+
+    /// Most passes change nothing, and must not queue behind admissions for their lock. `change` can run twice.
+    private func update(_ change: (inout WorkloadList) -> Void) async throws {
+        guard let status = context.cluster.workloadLedger.current?.status else { return }
+        var list = WorkloadList(status)
+        change(&list)
+        if list.leases != status.leases { try await pipeline.ledgers.updateWorkloads(change) }
     }
 
     // MARK: Grants
@@ -167,7 +175,8 @@ struct WorkloadLeaseReconciler: Reconciler {
         let steps: [WorkloadLease: LeaseStep] = try await steps(
             for: chosen, in: namespace, grants, known ?? costs(in: namespace))
         var stored: [LeaseStep?] = []
-        try await pipeline.ledgers.updateWorkloads { list in
+        try await update { list in
+            stored = []
             // An entry that an admission has changed meanwhile is read again.
             for (index, old) in list.leases.enumerated() where old.namespace == namespace {
                 guard let new = steps[old]?.lease ?? updates[old] else { continue }

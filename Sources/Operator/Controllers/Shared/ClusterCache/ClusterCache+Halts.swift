@@ -20,3 +20,13 @@ extension ClusterCache {
                 .filter { ($0.document.string(at: "spec", "enforcement") ?? "Enforce") == "Enforce" }.map(\.key.name))
     }
 }
+
+extension Change<GuardPolicy> {
+    var changesEndOrder: Bool {
+        guard case .updated(let old, let new) = self else { return true }
+        let orders: [String?] = [old, new].map {
+            $0.document.string(at: "metadata", "annotations", InterlockKey.endWorkloads)
+        }
+        return orders[0] != orders[1]
+    }
+}

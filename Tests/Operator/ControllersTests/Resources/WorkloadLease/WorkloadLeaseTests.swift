@@ -92,7 +92,22 @@ struct WorkloadLeaseTests {
     func largerPods() async throws {
         try await WriteStage.run(policy: Self.allows) { stage in
             let larger = WriteStage.work(WriteStage.deployment, "chat", gpus: 4).merging(patch: Self.leased(2))
-            #expect(try await stage.attempt(larger).answer.refusal?.message.contains("cannot take them back") == true)
+            let answer = try await stage.attempt(larger).answer
+            #expect(answer.refusal?.message.contains("cannot take them back") == true)
+        }
+    }
+
+    @Test("a budget or a halt leaves the replicas that a person added between the agent's writes")
+    func personInBetween() async throws {
+        try await WriteStage.run(policy: Self.allows) { stage in
+            try #require(try await stage.write(WriteStage.replicas(3)))
+            try await stage.editWithKubectl(["replicas": 5])
+            try #require(try await stage.write(WriteStage.replicas(6)))
+            try await stage.cluster.expect(
+                SpendLedger.self, ObjectKey(name: SpendLedger.workloadsName), to: "take back only the last replica"
+            ) {
+                $0.status.workloads.contains { $0.endedAt == nil && $0.ending?.patch == ["replicas": 5] }
+            }
         }
     }
 

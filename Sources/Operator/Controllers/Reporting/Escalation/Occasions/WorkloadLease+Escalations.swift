@@ -16,6 +16,7 @@ extension ClusterCache {
             return
                 "\(lease.namespace) \(lease.agent ?? "") \(subject) \((lease.dueAt ?? lease.endsAt ?? now).microseconds / 10_000_000)"
         }
+        let candidates: [Candidate] = escalationRoutes.map { ($0.policy.spec?.match ?? PolicyMatch(), $0.route) }
         return batches.flatMap { topic, batch in
             let isComplete: Bool = batch.allSatisfy { $0.endedAt != nil || $0.overdueAt != nil }
             let hasGrant: Bool =
@@ -33,20 +34,25 @@ extension ClusterCache {
                     }
                     // Most obstacles that pass do so within moments.
                     let due: Timestamp = escalation.time + .seconds(escalation.reason == .stuck ? 15 : 0)
-                    return EscalationOccasion(escalation, topic: topic, routes: routes(for: all.map(\.lease))) { _ in
+                    // An end that was overdue comes after the others of its batch.
+                    let last: String =
+                        escalation.reason == .leaseEnded ? all.map(\.news.time).max()?.description ?? "" : ""
+                    return EscalationOccasion(
+                        escalation, topic: topic + last, routes: routes(for: all.map(\.lease), among: candidates)
+                    ) { _ in
                         due
                     }
                 }
         }
     }
 
-    private func routes(for leases: [WorkloadLease]) -> [EscalationRoute] {
-        escalationRoutes.filter { policy, _ in
-            leases.contains {
-                AgentWork($0).mayMatch(
-                    policy.spec?.match ?? PolicyMatch(), namespaceLabels: labels(ofNamespace: $0.namespace))
-            }
-        }.map(\.route)
+    private typealias Candidate = (match: PolicyMatch, route: EscalationRoute)
+
+    /// - Parameter leases: of one namespace.
+    private func routes(for leases: [WorkloadLease], among candidates: [Candidate]) -> [EscalationRoute] {
+        let (work, labels) = (leases.map { AgentWork($0) }, labels(ofNamespace: leases[0].namespace))
+        return candidates.filter { match, _ in work.contains { $0.mayMatch(match, namespaceLabels: labels) } }.map(
+            \.route)
     }
 }
 
