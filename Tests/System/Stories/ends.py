@@ -73,7 +73,7 @@ class EndStory(Team):
         if "budget" in neighbors:
             self.create(self.budget)
         if "limits" in neighbors:
-            limits = [{"type": "Container", "default": {"cpu": "2"}}]
+            limits = [{"type": "Container", "default": {"cpu": "500m"}}]
             self.create(make("LimitRange", "defaults", self.name, spec={"limits": limits}))
 
     def start(self):
