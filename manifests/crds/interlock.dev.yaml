@@ -526,8 +526,25 @@ spec:
                       - PauseRollout
                       - ResumeRollout
                       - Suspend
+                      - Scale
                     x-kubernetes-list-type: atomic
                     maxItems: 16
+                  maxReplicas:
+                    description: 'Most replicas that the action Scale may set. Required with that action. Minimum: 1.'
+                    type: integer
+                    format: int64
+                    minimum: 1
+                  actionsOnly:
+                    description: Whether it allows only its actions, and no workloads of the agent.
+                    type: boolean
+                  accepted:
+                    description: 'Further values that its objects may have. Interlock takes them from the write that an approver has turned into the grant. Maximum: 100 entries.'
+                    type: array
+                    items:
+                      type: string
+                      maxLength: 1024
+                    x-kubernetes-list-type: atomic
+                    maxItems: 100
                 required:
                 - duration
               sandbox:
@@ -1060,6 +1077,11 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      overrun:
+                        description: What autoscaled nodes can cost beyond worstCase, until the pods have stopped and the nodes have left.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
                       note:
                         description: What the worst case assumes, or why there is none.
                         type: string
@@ -1346,6 +1368,9 @@ spec:
                           maxLength: 20
                         lease:
                           description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
+                        grant:
+                          description: Task of the grant that the change counts toward, and ends with.
                           type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
@@ -2586,8 +2611,25 @@ spec:
                           - PauseRollout
                           - ResumeRollout
                           - Suspend
+                          - Scale
                         x-kubernetes-list-type: atomic
                         maxItems: 16
+                      maxReplicas:
+                        description: 'Most replicas that the action Scale may set. Required with that action. Minimum: 1.'
+                        type: integer
+                        format: int64
+                        minimum: 1
+                      actionsOnly:
+                        description: Whether it allows only its actions, and no workloads of the agent.
+                        type: boolean
+                      accepted:
+                        description: 'Further values that its objects may have. Interlock takes them from the write that an approver has turned into the grant. Maximum: 100 entries.'
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 1024
+                        x-kubernetes-list-type: atomic
+                        maxItems: 100
                     required:
                     - duration
                 required:
@@ -2671,8 +2713,25 @@ spec:
                           - PauseRollout
                           - ResumeRollout
                           - Suspend
+                          - Scale
                         x-kubernetes-list-type: atomic
                         maxItems: 16
+                      maxReplicas:
+                        description: 'Most replicas that the action Scale may set. Required with that action. Minimum: 1.'
+                        type: integer
+                        format: int64
+                        minimum: 1
+                      actionsOnly:
+                        description: Whether it allows only its actions, and no workloads of the agent.
+                        type: boolean
+                      accepted:
+                        description: 'Further values that its objects may have. Interlock takes them from the write that an approver has turned into the grant. Maximum: 100 entries.'
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 1024
+                        x-kubernetes-list-type: atomic
+                        maxItems: 100
                     required:
                     - duration
                   user:
@@ -2692,6 +2751,11 @@ spec:
                     type: string
                   maxHourly:
                     description: Estimate of the most that its GPUs cost per hour.
+                    type: string
+                    pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                    maxLength: 20
+                  overrun:
+                    description: What its approvers have accepted that autoscaled nodes cost after its end.
                     type: string
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
@@ -2718,7 +2782,7 @@ spec:
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
                   unsettled:
-                    description: Cost after the counted time of pods that have ended since.
+                    description: Cost after the counted time of pods that have ended since, and of their empty nodes.
                     type: string
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
@@ -2728,7 +2792,11 @@ spec:
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
                   gpus:
-                    description: GPUs that its unfinished workloads request.
+                    description: GPUs of its unfinished workloads, without those that wait in a queue.
+                    type: integer
+                    format: int64
+                  queued:
+                    description: Number of its workloads that wait in a queue, for quota or for room in the grant.
                     type: integer
                     format: int64
                   objects:
@@ -2736,6 +2804,15 @@ spec:
                     type: object
                     additionalProperties:
                       type: string
+                  unleased:
+                    description: UIDs of the workloads among them that a policy has allowed, and that it does not end.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
+                  countsNodes:
+                    description: Whether its pods pay for whole autoscaled nodes. A grant of 0.4.0 counts only their GPUs.
+                    type: boolean
                   workloadCount:
                     description: Number of workloads whose creation it has allowed.
                     type: integer
@@ -4382,6 +4459,13 @@ spec:
                       properties:
                         hourly:
                           description: Increase of the cost per hour, in the currency of the PriceBooks. It includes the requester's recent changes that needed no approval.
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                          x-kubernetes-int-or-string: true
+                          minimum: -999999999999
+                          maximum: 999999999999
+                        dailyTotal:
+                          description: What GPU workloads can cost until their lease or deadline ends them, with the requester's other unapproved ones of the last 24 hours. Starting one without an end exceeds it.
                           pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                           maxLength: 20
                           x-kubernetes-int-or-string: true
@@ -7985,6 +8069,11 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      overrun:
+                        description: What autoscaled nodes can cost beyond worstCase, until the pods have stopped and the nodes have left.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
                       note:
                         description: What the worst case assumes, or why there is none.
                         type: string
@@ -8271,6 +8360,9 @@ spec:
                           maxLength: 20
                         lease:
                           description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
+                        grant:
+                          description: Task of the grant that the change counts toward, and ends with.
                           type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
@@ -11298,6 +11390,11 @@ spec:
                         type: string
                         pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                         maxLength: 20
+                      overrun:
+                        description: What autoscaled nodes can cost beyond worstCase, until the pods have stopped and the nodes have left.
+                        type: string
+                        pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                        maxLength: 20
                       note:
                         description: What the worst case assumes, or why there is none.
                         type: string
@@ -11584,6 +11681,9 @@ spec:
                           maxLength: 20
                         lease:
                           description: 'For a workload: the time after which Interlock ends what the change adds.'
+                          type: string
+                        grant:
+                          description: Task of the grant that the change counts toward, and ends with.
                           type: string
                         effects:
                           description: Data, work and access that the change would lose or gain.
@@ -13260,6 +13360,9 @@ spec:
                   - hourly
                 maxItems: 500
                 x-kubernetes-list-type: atomic
+              countsNodes:
+                description: False in the month of an upgrade from 0.4.0, when the unused part of autoscaled nodes is only assumed spend.
+                type: boolean
               podsSince:
                 description: Since when pods are counted. It is after the start of the period only in the month of an upgrade from 0.3.0.
                 type: string
@@ -13411,6 +13514,14 @@ spec:
                     agent:
                       description: Agent that last scaled it up, and is charged for it.
                       type: string
+                    ownReplicas:
+                      description: Replicas that its owner had before an agent lowered them. No halt or budget ends those.
+                      type: integer
+                      format: int64
+                    agentReplicas:
+                      description: 'With ownReplicas: the replicas that an agent has set last.'
+                      type: integer
+                      format: int64
                     uid:
                       description: UID of the workload, if the admission knew it.
                       type: string
@@ -13565,6 +13676,15 @@ spec:
                     grant:
                       description: ID of the grant with which the lease ends.
                       type: string
+                    writer:
+                      description: 'Under a grant: the task that writes the workload.'
+                      type: string
+                    queued:
+                      description: 'Under a grant: whether Kueue decides when the workload starts.'
+                      type: boolean
+                    held:
+                      description: Whether Interlock keeps it inactive in its queue until the grant has room for it.
+                      type: boolean
                     policy:
                       description: GuardPolicy whose exhausted budget ends the workload.
                       type: string
@@ -13608,6 +13728,28 @@ spec:
                       description: Thousandths of the workload's cost that remain after the lease.
                       type: integer
                       format: int64
+                    nodes:
+                      description: 'Under a grant: the estimate of the nodes that its pods need.'
+                      type: object
+                      properties:
+                        selection:
+                          description: Digest of the nodes that its pods select.
+                          type: string
+                        hourly:
+                          description: Hourly cost if other pods fill its nodes.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        nodeHourly:
+                          description: Hourly cost of one node, or zero if its pods launch none.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        overrun:
+                          description: What its nodes can cost after its end.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
                     size:
                       description: 'Under a grant: the most that its pods can request.'
                       type: object
@@ -13709,6 +13851,48 @@ spec:
                   - name
                   - ending
                 x-kubernetes-list-type: atomic
+              grants:
+                description: 'Only in the ledger interlock-workloads: the grants whose time is not over, including revoked ones.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace of the grant.
+                      type: string
+                    task:
+                      description: Task of the grant.
+                      type: string
+                    taskUID:
+                      description: UID of that task.
+                      type: string
+                    user:
+                      description: User of the grant.
+                      type: string
+                    agent:
+                      description: Agent of that user.
+                      type: string
+                    gpus:
+                      description: GPUs of the grant. If it has any, other GPUs of the agent require approval.
+                      type: integer
+                      format: int64
+                    until:
+                      description: When the grant expires.
+                      type: string
+                      format: date-time
+                    accepted:
+                      description: Values that approvers have accepted for its objects since it began.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - namespace
+                  - task
+                  - user
+                  - agent
+                  - until
+                x-kubernetes-list-type: atomic
               increases:
                 description: 'Only in the ledger interlock-workloads: recent increases of pools and workloads that nobody approved. Maximum: 512 entries.'
                 type: array
@@ -13737,6 +13921,11 @@ spec:
                       format: date-time
                     hourly:
                       description: Hourly cost that it added.
+                      type: string
+                      pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                      maxLength: 20
+                    total:
+                      description: 'For upTo.dailyTotal, instead of the hourly cost: the most that it costs until its end.'
                       type: string
                       pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                       maxLength: 20
@@ -14535,8 +14724,25 @@ spec:
                               - PauseRollout
                               - ResumeRollout
                               - Suspend
+                              - Scale
                             x-kubernetes-list-type: atomic
                             maxItems: 16
+                          maxReplicas:
+                            description: 'Most replicas that the action Scale may set. Required with that action. Minimum: 1.'
+                            type: integer
+                            format: int64
+                            minimum: 1
+                          actionsOnly:
+                            description: Whether it allows only its actions, and no workloads of the agent.
+                            type: boolean
+                          accepted:
+                            description: 'Further values that its objects may have. Interlock takes them from the write that an approver has turned into the grant. Maximum: 100 entries.'
+                            type: array
+                            items:
+                              type: string
+                              maxLength: 1024
+                            x-kubernetes-list-type: atomic
+                            maxItems: 100
                         required:
                         - duration
                       sandbox:

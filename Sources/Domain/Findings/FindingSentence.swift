@@ -154,6 +154,8 @@ package struct FindingSentence: Sendable {
             "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); wait until some have finished, or delete some"
         case .grantSpent(let grant, let limit, let currency, let until):
             "the \(limit.text) \(currency) of grant \(grant) are spent, so you can start no more GPUs until \(until); request a new grant"
+        case .outsideOfGrant(let grant, let until):
+            "until \(until), GPUs that grant \(grant) does not cover require approval, also if it was revoked or is spent"
         case .grantNotApplicable(let cause): "a grant does not cover this request: \(cause)"
         case .tooManyWorkloads(let found, let limit):
             "Interlock tracks \(found) GPU workloads and cannot track more than \(limit); delete some, or run them on pools"

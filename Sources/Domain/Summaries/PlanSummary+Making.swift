@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import Text
 
@@ -133,8 +134,16 @@ extension PlanSummary.Undo {
         if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {
             let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
             self.init(kind: .impossible, text: worst + more)
-        } else if let lease = explanation.lease, plan.changes.contains(where: { $0.lease != nil || $0.kind == .grant })
-        {
+        } else if let lease = explanation.lease, let grant = plan.changes.first(where: { $0.kind == .grant }) {
+            let isActionsOnly: Bool = grant.differences.contains {
+                $0.path == "/spec/actionsOnly" && $0.to?.boolValue == true
+            }
+            let text: String =
+                isActionsOnly
+                ? "the permission ends after \(lease), and the changes that the agent has made stay"
+                : "Interlock stops its workloads after \(lease) at the latest; Services, ConfigMaps, Secrets, volumes and changes to other objects stay"
+            self.init(kind: .possible, text: text)
+        } else if let lease = explanation.lease, plan.changes.contains(where: { $0.lease != nil }) {
             self.init(kind: .automatic, text: "Interlock ends what it starts or adds, after \(lease) at the latest")
         } else if let lease = explanation.lease {
             let isChosenByProvider = plan.changes.contains { $0.evictions?.isChosenByProvider == true }

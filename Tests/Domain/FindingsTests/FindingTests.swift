@@ -113,6 +113,7 @@ struct FindingTests {
             grant: "sweep", limit: Money(millionths: 300_000_000), currency: "USD",
             until: Timestamp(seconds: 1_798_000_000)),
         .grantNotApplicable(cause: "it covers no DaemonSet"),
+        .outsideOfGrant(grant: "sweep", until: Timestamp(seconds: 1_798_000_000)),
     ]
 
     private static func text(of path: String) throws -> String {

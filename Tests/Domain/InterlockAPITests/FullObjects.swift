@@ -35,7 +35,7 @@ enum FullObjects {
             impact: Destructive
             unknownCost: why
             cost: {currency: USD, hourlyBefore: "196.64", hourlyAfter: "589.92", hourlyDelta: "393.28", hourlyOverlap: "196.64",
-              worstCase: "1573.12", unnoticed: "1573.12", peakHourlyDelta: "400", monthlyBefore: "100", monthlyAfter: "300", note: why}
+              worstCase: "1573.12", unnoticed: "1573.12", overrun: "3", peakHourlyDelta: "400", monthlyBefore: "100", monthlyAfter: "300", note: why}
             changes:
             - name: more-h100
               kind: AgentConfig
@@ -50,6 +50,7 @@ enum FullObjects {
                 work: \(work), omittedWork: 1, obstacle: o, afterLease: true,
                 pods: [{namespace: ml, name: train, node: node, gpus: 8, startedAt: "2026-11-21T10:08:59Z"}]}
               routine: [Scale]
+              grant: g
               effects: [{type: DataLost, text: deletes the volume data}]
               verb: Update
               unlisted: [/spec/model]
@@ -143,7 +144,7 @@ enum FullObjects {
         """
 
     private static let grant = """
-        {duration: 8h, gpus: 16, budget: "300", cpus: 64, serviceAccounts: [a], secrets: [s], volumes: [v], actions: [Restart]}
+        {duration: 8h, gpus: 16, budget: "300", cpus: 64, serviceAccounts: [a], secrets: [s], volumes: [v], actions: [Restart], maxReplicas: 4, actionsOnly: true, accepted: [x]}
         """
 
     /// Also the template of a schedule.
@@ -195,7 +196,7 @@ enum FullObjects {
           approverTerms: {by: alice, lease: 4h, grant: \(grant)}
           grant: {id: 82faac279f05db28, terms: \(grant), user: bot, agent: a, rules: [r], currency: USD, maxHourly: "110",
             from: "2026-11-21T10:08:59Z", until: "2026-11-21T10:08:59Z", through: "2026-11-21T10:08:59Z", spent: "12", assumed: "1",
-            hourly: "55", gpus: 8, objects: {u: Job/train}, workloadCount: 1, writeCount: 2, costs: {Job train: "12"},
+            hourly: "55", gpus: 8, objects: {u: Job/train}, overrun: "5", queued: 2, unleased: [u], countsNodes: true, workloadCount: 1, writeCount: 2, costs: {Job train: "12"},
             writes: [{at: "2026-11-21T10:08:59Z", summary: Create Job train}], takenOver: [Job keep], noticeAt: "2026-11-21T10:08:59Z",
             stoppedAt: "2026-11-21T10:08:59Z", endReason: Revoked, revokedBy: alice, delay: d, unsettled: "1", endedAt: "2026-11-21T10:08:59Z", report: r}
           restoredAt: "2026-11-21T10:08:59Z"
@@ -338,7 +339,7 @@ enum FullObjects {
           allow:
           - actions: [Scale, SetImage, SetValue, Exec]
             kinds: [Deployment.apps]
-            upTo: {hourly: "20.50", gpus: 8, cpus: "2.50", memory: 64Gi, pods: 9}
+            upTo: {hourly: "20.50", dailyTotal: "100", gpus: 8, cpus: "2.50", memory: 64Gi, pods: 9}
             lease: 8h
             maxPerHour: 3
             maxFactor: "2.50"

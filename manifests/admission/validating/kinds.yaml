@@ -248,7 +248,9 @@ spec:
         || (k in ['replicas', 'parallelism', 'minReplicas', 'maxReplicas'] && k in variables.before && variables.after[k] < variables.before[k]
           && !('volumeClaimTemplates' in variables.before
             && variables.before.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete'))
-        || (k == 'suspend' && variables.after[k] == true)
+        || (k in ['suspend', 'shutdownAfterJobFinishes'] && variables.after[k] == true)
+        || (k == 'runPolicy' && variables.after[k].?suspend.orValue(false) && [dyn(variables.before[?k].orValue({})), variables.after[k]].all(policy,
+          policy.all(f, f == 'suspend' || variables.before[?k][?f] == variables.after[k][?f])))
         || (k == 'active' && (variables.after[k] == false || 'interlock.dev/deactivated' in oldObject.metadata.?annotations.orValue({}))))
   - name: annotations
     expression: |-

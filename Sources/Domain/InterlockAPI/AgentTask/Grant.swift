@@ -5,11 +5,12 @@ package struct Grant: SchemaObject {
     /// The actions that a grant can allow on objects of others. None of them adds GPUs or runs a command.
     package static let possibleActions: [AllowedAction] = [
         .restart, .setImage, .setResources, .reconfigure, .label, .cleanup, .deletePod, .undoRollout, .pauseRollout,
-        .resumeRollout, .suspend,
+        .resumeRollout, .suspend, .scale,
     ]
     package static let longest: DurationString = .hours(30 * 24)
     package static let memoryGiBPerCPU: Int = 16
     package static let maximumPods: Int = 500
+    package static let maximumAccepted: Int = 100
 
     package var duration: DurationString = .hours(1)
     package var gpus: Int = 0
@@ -19,6 +20,9 @@ package struct Grant: SchemaObject {
     package var secrets: [String] = []
     package var volumes: [String] = []
     package var actions: [AllowedAction] = []
+    package var maxReplicas: Int?
+    package var isActionsOnly: Bool?
+    package var accepted: [String] = []
 
     package init() {}
 
@@ -57,6 +61,14 @@ package struct Grant: SchemaObject {
             "actions", \.actions,
             "Actions that it also allows on the objects of others, such as Restart, unless they lose data or work.",
             .atomicItems, .maximumItems(16), .eachItem([.oneOf(possibleActions.map(\.rawValue))])),
+        .optional(
+            "maxReplicas", \.maxReplicas, "Most replicas that the action Scale may set. Required with that action.",
+            .minimum(1)),
+        .optional("actionsOnly", \.isActionsOnly, "Whether it allows only its actions, and no workloads of the agent."),
+        .collection(
+            "accepted", \.accepted,
+            "Further values that its objects may have. Interlock takes them from the write that an approver has turned into the grant.",
+            .atomicItems, .maximumItems(maximumAccepted), .eachItem([.maximumLength(1_024)])),
     ]
 }
 

@@ -19,6 +19,7 @@ package struct GrantStatus: SchemaObject {
     package var rules: [String] = []
     package var currency: String?
     package var maxHourly: Money = .zero
+    package var overrun: Money?
     package var from: Timestamp = Timestamp(seconds: 0)
     package var until: Timestamp = Timestamp(seconds: 0)
     package var through: Timestamp = Timestamp(seconds: 0)
@@ -27,7 +28,10 @@ package struct GrantStatus: SchemaObject {
     package var unsettled: Money?
     package var hourly: Money = .zero
     package var gpus: Int = 0
+    package var queued: Int?
     package var objects: [String: String] = [:]
+    package var unleased: [String] = []
+    package var countsNodes: Bool?
     package var workloadCount: Int = 0
     package var writeCount: Int = 0
     package var writes: [GrantedWrite] = []
@@ -52,6 +56,7 @@ package struct GrantStatus: SchemaObject {
             "rules", \.rules, "Approval rules that it has met, with the digests of their content.", .atomicItems),
         .optional("currency", \.currency, "Currency of the amounts."),
         .observed("maxHourly", \.maxHourly, "Estimate of the most that its GPUs cost per hour."),
+        .optional("overrun", \.overrun, "What its approvers have accepted that autoscaled nodes cost after its end."),
         .required("from", \.from, "When it was first admitted."),
         .required("until", \.until, "When it expires."),
         .required("through", \.through, "All cost up to this time is counted."),
@@ -59,10 +64,20 @@ package struct GrantStatus: SchemaObject {
         .observed(
             "assumed", \.assumed,
             "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
-        .optional("unsettled", \.unsettled, "Cost after the counted time of pods that have ended since."),
+        .optional(
+            "unsettled", \.unsettled,
+            "Cost after the counted time of pods that have ended since, and of their empty nodes."),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
-        .observed("gpus", \.gpus, "GPUs that its unfinished workloads request."),
+        .observed("gpus", \.gpus, "GPUs of its unfinished workloads, without those that wait in a queue."),
+        .optional(
+            "queued", \.queued, "Number of its workloads that wait in a queue, for quota or for room in the grant."),
         .collection("objects", \.objects, "Objects that were created under it, as kind/name, by their UIDs."),
+        .collection(
+            "unleased", \.unleased,
+            "UIDs of the workloads among them that a policy has allowed, and that it does not end.", .atomicItems),
+        .optional(
+            "countsNodes", \.countsNodes,
+            "Whether its pods pay for whole autoscaled nodes. A grant of 0.4.0 counts only their GPUs."),
         .observed("workloadCount", \.workloadCount, "Number of workloads whose creation it has allowed."),
         .observed("writeCount", \.writeCount, "Number of writes that it has allowed."),
         .collection("writes", \.writes, "The last 50 of these writes. The journal has all.", .atomicItems),

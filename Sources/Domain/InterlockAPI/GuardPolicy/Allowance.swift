@@ -127,6 +127,7 @@ package struct Allowance: SchemaObject {
 /// The most that an allowed change may add.
 package struct Ceilings: SchemaObject {
     package var hourly: Money?
+    package var dailyTotal: Money?
     package var gpus: Int?
     package var cpus: FixedDecimal?
     package var memory: String?
@@ -138,6 +139,10 @@ package struct Ceilings: SchemaObject {
         .optional(
             "hourly", \.hourly,
             "Increase of the cost per hour, in the currency of the PriceBooks. It includes the requester's recent changes that needed no approval."
+        ),
+        .optional(
+            "dailyTotal", \.dailyTotal,
+            "What GPU workloads can cost until their lease or deadline ends them, with the requester's other unapproved ones of the last 24 hours. Starting one without an end exceeds it."
         ),
         .optional("gpus", \.gpus, "GPUs of a workload or pool, after a change that adds some.", .minimum(0)),
         .optional("cpus", \.cpus, "CPUs that all pods of a workload request, after a change that adds some."),

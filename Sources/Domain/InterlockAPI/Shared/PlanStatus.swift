@@ -14,6 +14,7 @@ public struct PlanCost: SchemaObject {
     package var monthlyAfter: Money?
     public var worstCase: Money?
     package var unnoticed: Money?
+    package var overrun: Money?
     public var note: String?
 
     public init() {}
@@ -52,6 +53,9 @@ public struct PlanCost: SchemaObject {
         .optional(
             "unnoticed", \.unnoticed,
             "Instead of worstCase, for a workload that nothing ends: its cost before a human can react."),
+        .optional(
+            "overrun", \.overrun,
+            "What autoscaled nodes can cost beyond worstCase, until the pods have stopped and the nodes have left."),
         .optional("note", \.note, "What the worst case assumes, or why there is none."),
     ]
 }

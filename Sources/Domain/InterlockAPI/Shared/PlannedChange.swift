@@ -92,6 +92,7 @@ public struct PlannedChange: SchemaObject {
     package var hourlyIncrease: Money?
     package var effects: [PlannedEffect] = []
     package var lease: DurationString?
+    package var grant: String?
     package var routine: [RoutineOperation] = []
     package var verb: WriteVerb?
     package var owners: [FieldOwner] = []
@@ -148,6 +149,7 @@ public struct PlannedChange: SchemaObject {
         ),
         .optional(
             "lease", \.lease.storedText, "For a workload: the time after which Interlock ends what the change adds."),
+        .optional("grant", \.grant, "Task of the grant that the change counts toward, and ends with."),
         .collection("effects", \.effects, "Data, work and access that the change would lose or gain.", .atomicItems),
         .collection(
             "routine", \.routine, "Routine operations that the change consists of, such as Restart.", .atomicItems),

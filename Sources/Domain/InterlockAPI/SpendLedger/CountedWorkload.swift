@@ -25,6 +25,8 @@ public struct CountedWorkload: SchemaObject {
     public var agent: String?
     package var user: String?
     package var uid: String?
+    package var ownReplicas: Int?
+    package var agentReplicas: Int?
     package var isReleased: Bool?
     public var task: String?
     public var taskUID: String?
@@ -57,6 +59,10 @@ public struct CountedWorkload: SchemaObject {
         .optional("unknownGPUs", \.unknownGPUs, "Why its GPUs have become unknown."),
         .optional("unknownPrice", \.unknownPrice, "Why its price has become unknown."),
         .optional("agent", \.agent, "Agent that last scaled it up, and is charged for it."),
+        .optional(
+            "ownReplicas", \.ownReplicas,
+            "Replicas that its owner had before an agent lowered them. No halt or budget ends those."),
+        .optional("agentReplicas", \.agentReplicas, "With ownReplicas: the replicas that an agent has set last."),
         .optional("uid", \.uid, "UID of the workload, if the admission knew it."),
         .optional("released", \.isReleased, "Whether what agents had added was taken back, or taken over by a person."),
         .optional("user", \.user, "User of that agent."),

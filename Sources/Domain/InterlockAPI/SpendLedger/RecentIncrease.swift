@@ -11,6 +11,7 @@ package struct RecentIncrease: SchemaObject {
     package var name: String?
     package var at: Timestamp?
     package var hourly: Money = .zero
+    package var total: Money?
     package var pods: Int = 0
     package var hourlyBefore: Money = .zero
     package var minHourlyBefore: Money = .zero
@@ -25,6 +26,8 @@ package struct RecentIncrease: SchemaObject {
         .optional("name", \.name, "Name of the target. An entry without a name combines several targets."),
         .optional("at", \.at, "When Interlock admitted it."),
         .required("hourly", \.hourly, "Hourly cost that it added."),
+        .optional(
+            "total", \.total, "For upTo.dailyTotal, instead of the hourly cost: the most that it costs until its end."),
         .required("pods", \.pods, "Pods that it added outside of pools."),
         .required("hourlyBefore", \.hourlyBefore, "Maximum hourly cost of the target before it."),
         .required("minHourlyBefore", \.minHourlyBefore, "Minimum hourly cost of the target before it."),

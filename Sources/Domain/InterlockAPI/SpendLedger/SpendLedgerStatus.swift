@@ -18,10 +18,12 @@ public struct SpendLedgerStatus: SchemaObject {
     public var accounts: [SpendAccount] = []
     package var running: [RunningCost] = []
     package var podsSince: Timestamp?
+    package var countsNodes: Bool?
     public var prices: [KnownPrice] = []
     public var reservations: [Reservation] = []
     public var workloads: [CountedWorkload] = []
     package var leases: [WorkloadLease] = []
+    package var grants: [GrantPeriod] = []
     package var increases: [RecentIncrease] = []
     package var operations: [RecentOperation] = []
     package var teams: [String: String] = [:]
@@ -60,6 +62,10 @@ public struct SpendLedgerStatus: SchemaObject {
             "running", \.running, "Hourly cost of the pods that run outside of pools, the most expensive first.",
             .maximumItems(RunningCost.maximumKept), .atomicItems),
         .optional(
+            "countsNodes", \.countsNodes,
+            "False in the month of an upgrade from 0.4.0, when the unused part of autoscaled nodes is only assumed spend."
+        ),
+        .optional(
             "podsSince", \.podsSince,
             "Since when pods are counted. It is after the start of the period only in the month of an upgrade from 0.3.0."
         ),
@@ -75,6 +81,10 @@ public struct SpendLedgerStatus: SchemaObject {
         .collection(
             "leases", \.leases,
             "Only in the ledger interlock-workloads: the workloads that Interlock will end, is ending, or keeps stopped.",
+            .atomicItems),
+        .collection(
+            "grants", \.grants,
+            "Only in the ledger interlock-workloads: the grants whose time is not over, including revoked ones.",
             .atomicItems),
         .collection(
             "increases", \.increases,

@@ -18,11 +18,15 @@ package struct WorkloadLease: SchemaObject {
     package var task: String?
     package var endsWithTask: Bool?
     package var grant: String?
+    package var writer: String?
+    package var isQueued: Bool?
+    package var isHeld: Bool?
     package var policy: String?
     package var ending: WorkloadEnding = WorkloadEnding()
     package var duration: DurationString?
     package var lastingShare: Int?
     package var size: LeasedSize?
+    package var nodes: LeasedNodes?
     package var version: String?
     package var pendingUntil: Timestamp?
     package var from: Timestamp?
@@ -63,10 +67,15 @@ package struct WorkloadLease: SchemaObject {
         .optional(
             "endsWithTask", \.endsWithTask, "Whether the task asked for the lease, so that deleting the task ends it."),
         .optional("grant", \.grant, "ID of the grant with which the lease ends."),
+        .optional("writer", \.writer, "Under a grant: the task that writes the workload."),
+        .optional("queued", \.isQueued, "Under a grant: whether Kueue decides when the workload starts."),
+        .optional(
+            "held", \.isHeld, "Whether Interlock keeps it inactive in its queue until the grant has room for it."),
         .optional("policy", \.policy, "GuardPolicy whose exhausted budget ends the workload."),
         .required("ending", \.ending, "How Interlock ends it."),
         .optional("duration", \.duration.storedText, "Length of the lease."),
         .optional("lastingShare", \.lastingShare, "Thousandths of the workload's cost that remain after the lease."),
+        .optional("nodes", \.nodes, "Under a grant: the estimate of the nodes that its pods need."),
         .optional("size", \.size, "Under a grant: the most that its pods can request."),
         .optional(
             "version", \.version, "Resource version on which the last write was allowed, until the next one is read."),
@@ -138,6 +147,23 @@ package struct LeasedSize: SchemaObject {
     package static let fields: [Field<Self>] = [
         .observed("gpus", \.gpus, "GPUs."), .observed("milliCPUs", \.milliCPUs, "Thousandths of CPUs."),
         .observed("memoryMiB", \.memoryMiB, "Memory in MiB."), .observed("pods", \.pods, "Pods."),
+    ]
+}
+
+/// What a workload takes of nodes that the workloads of a grant can share.
+package struct LeasedNodes: SchemaObject {
+    package var selection: String = ""
+    package var hourly: Money = .zero
+    package var nodeHourly: Money = .zero
+    package var overrun: Money = .zero
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .observed("selection", \.selection, "Digest of the nodes that its pods select."),
+        .observed("hourly", \.hourly, "Hourly cost if other pods fill its nodes."),
+        .observed("nodeHourly", \.nodeHourly, "Hourly cost of one node, or zero if its pods launch none."),
+        .observed("overrun", \.overrun, "What its nodes can cost after its end."),
     ]
 }
 

@@ -93,7 +93,7 @@ package struct AgentTools: Sendable {
             ) { try await request($0) },
             tool(
                 "request_grant",
-                "Requests GPUs and a budget for a duration such as 8h, to run your own workloads with kubectl without approvals.",
+                "Requests GPUs and a budget for a duration such as 8h, to run your own workloads without approvals.",
                 arguments: ToolArguments.grant, answer: TaskState.shape, effect: .writes(isIdempotent: true)
             ) { try await requestGrant($0) },
         ]

@@ -17,7 +17,7 @@ package enum ToolSet: String, Sendable, CaseIterable {
             if tool.name == "request_grant" {
                 short.arguments = JSONObject(tool.arguments.map { ($0.key, Self.outline(of: $0.value)) })
                 // Few grants need these.
-                (short.arguments["actions"], short.arguments["cpus"]) = (nil, nil)
+                for name in ["actions", "actionsOnly", "maxReplicas", "cpus"] { short.arguments[name] = nil }
             }
             guard let changes = tool.arguments["changes"] else { return short }
             for (name, schema) in tool.arguments where !Self.describedArguments.contains(name) {

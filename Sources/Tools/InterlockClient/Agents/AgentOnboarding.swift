@@ -21,6 +21,7 @@ package struct AgentOnboarding: Sendable {
     /// Whether the policy only opens the kinds, without any action.
     package var allowsNothing: Bool = false
     package var usesHelm: Bool = false
+    package var trains: Bool = false
     package var cordons: Bool = false
     package var maxGPUs: Int?
 
@@ -56,7 +57,9 @@ package struct AgentOnboarding: Sendable {
         guard !namespaces.isEmpty, !namespaces.contains(controllerNamespace) else {
             throw ClientError(.invalid, "specify at least one namespace, other than that of the controller")
         }
-        let access: [String] = roles + (usesHelm ? helm : []) + (cordons ? nodes : []) + (isShared ? registration : [])
+        let access: [String] = [
+            roles, usesHelm ? helm : [], trains ? training : [], cordons ? nodes : [], isShared ? registration : [],
+        ].flatMap(\.self)
         return ((user == nil ? account : []) + access + [config, policy]).map { "---\n\($0)\n" }.joined()
     }
 
@@ -197,6 +200,20 @@ package struct AgentOnboarding: Sendable {
                     """)
     }
 
+    private static let trainingKinds: [TargetKind] = TargetKind.ofOperators.filter { $0.name != "Rollout" }
+
+    private var training: [String] {
+        func rules(_ verbs: String) -> String {
+            Self.trainingKinds.map { "- {apiGroups: [\($0.group)], resources: [\($0.usualPlural)], \(verbs)}\n" }
+                .joined()
+        }
+        return grant(
+            "training", "The workloads of training operators, and new volumes for checkpoints.", also: controller,
+            rules: rules(Self.verbs)
+                + "- {apiGroups: [\"\"], resources: [persistentvolumeclaims], verbs: [get, list, watch, create, patch]}"
+        )
+    }
+
     private var nodes: [String] {
         [
             role(
@@ -237,6 +254,8 @@ package struct AgentOnboarding: Sendable {
             ]
             + (usesHelm
                 ? ["NetworkPolicy.networking.k8s.io", "PodDisruptionBudget.policy", "PersistentVolumeClaim"] : [])
+        let trained: [String] =
+            trains && !usesHelm ? ["PersistentVolumeClaim"] : []
         let charts: String =
             usesHelm
             ? """
@@ -245,15 +264,22 @@ package struct AgentOnboarding: Sendable {
               - {kinds: [Secret, ServiceAccount, Role.rbac.authorization.k8s.io, RoleBinding.rbac.authorization.k8s.io]}
               - {kinds: [Deployment.apps, StatefulSet.apps, DaemonSet.apps, Job.batch, CronJob.batch], serviceAccounts: ["*"]}
             """ : ""
+        let trainers: String = (Self.trainingKinds + [.job, .pod]).map(\.rawValue).joined(separator: ", ")
+        let accounts: String =
+            trains
+            ? "\n  # A service account requires approval, or a grant that covers it.\n  - {kinds: [\(trainers)], serviceAccounts: [\"*\"]}"
+            : ""
         let cordoning: String =
             cordons ? "\n  - {actions: [Cordon], maxPerHour: 1}\n  - {actions: [Revert], kinds: [Node]}" : ""
         let actions: String = """
               # These actions require no approval, unless they lose data or work, or gain access.
               allow:
-              - actions: [Create, Scale, SetResources]
-                upTo: {hourly: "50", cpus: "64", memory: 256Gi, pods: 50}
+              - actions: [Scale, SetResources]
+                upTo: {hourly: "50", dailyTotal: "100", cpus: "64", memory: 256Gi, pods: 50}
                 maxReplicas: 20
-                # lease: 8h takes back the GPUs that this entry adds, unless the agent asks for more time.
+              # A new GPU workload needs an end. With lease: 8h, it gets one unless it has its own.
+              - actions: [Create]
+                upTo: {dailyTotal: "100", cpus: "64", memory: 256Gi, pods: 50}
               - {actions: [Reconfigure, Label, Cleanup, Revert, PauseRollout, ResumeRollout]}
               - {actions: [Restart], maxPerHour: 3}
               - {actions: [SetImage], maxPerHour: 6}
@@ -274,7 +300,7 @@ package struct AgentOnboarding: Sendable {
               \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
             \(allowsNothing ? "  allow:" : actions)
               # Every change to these kinds requires approval. Writes to kinds that no entry applies to are denied.
-              - {kinds: [\(others.joined(separator: ", "))]}\(charts)
+              - {kinds: [\((others + trained).joined(separator: ", "))]}\(charts)\(accounts)
             """
     }
 }

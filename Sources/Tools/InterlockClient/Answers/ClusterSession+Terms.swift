@@ -76,11 +76,16 @@ extension GuardedObject {
 
 extension ApproverTerms {
     /// Nil if no value is given.
-    package init?(lease: DurationString?, grantFor duration: DurationString?, gpus: Int?, budget: Money?)
+    package init?(
+        lease: DurationString?, grantFor duration: DurationString?, gpus: Int?, budget: Money?, isActionsOnly: Bool
+    )
         throws(ClientError)
     {
         guard duration != nil || (gpus == nil && budget == nil) else {
             throw ClientError(.invalid, "GPUs and a budget belong to a grant, which also needs a duration")
+        }
+        guard duration != nil || !isActionsOnly else {
+            throw ClientError(.invalid, "allowing only the actions of a request needs a duration")
         }
         guard lease == nil || duration == nil else {
             throw ClientError(.invalid, "choose a lease or a grant; the workloads of a grant end with it")
@@ -89,6 +94,7 @@ extension ApproverTerms {
         self.init()
         self.lease = lease
         grant = duration.map { Grant(lasting: $0, gpus: gpus ?? 0, budget: budget) }
+        grant?.isActionsOnly = isActionsOnly ? true : nil
         if let problem = grant?.problem ?? lease.flatMap(LeasedChange.problem) { throw ClientError(.invalid, problem) }
     }
 
@@ -96,6 +102,10 @@ extension ApproverTerms {
     package var explanation: String {
         guard let grant else {
             return "Interlock takes back what the request starts or adds after \(lease ?? .seconds(0))"
+        }
+        if grant.isActionsOnly == true {
+            return
+                "for \(grant.duration), the agent can repeat the routine actions of this request on any object of the namespace, and nothing else"
         }
         let amount: String =
             grant.gpus > 0

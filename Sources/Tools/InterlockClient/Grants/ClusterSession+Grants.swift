@@ -28,7 +28,7 @@ extension ClusterSession {
         }
         var patch: JSONValue = terms.json
         for (field, _) in earlier.json.objectValue ?? [:] where patch[field] == nil { patch[field] = .null }
-        try await patchSpec(of: task, with: ["grant": patch, "justification": .string(reason)])
+        try await patchSpec(of: task, with: ["grant": patch, "justification": .string(reason), "suspend": false])
     }
 
     /// Stops a grant: with a denial if the user is an approver, and otherwise by suspending its task.

@@ -8,6 +8,7 @@ extension GrantStatus {
     package func document(at now: Timestamp) -> JSONValue {
         var document: JSONValue = json
         (document["objects"], document["rules"], document["unsettled"]) = (nil, nil, nil)
+        (document["unleased"], document["countsNodes"]) = (nil, nil)
         document["left"] = left(at: now)?.json
         document["summary"] = .string(summary(at: now))
         return document

@@ -23,13 +23,13 @@ extension ClusterSession {
         }
         let labels: [String: [String: String]]? = match.namespaceSelector == nil ? nil : try await namespaceLabels()
         var found: [AgentWork] = []
-        for work in AgentWork.all(in: list, currency: currency)
-        where work.mayMatch(match, namespaceLabels: labels?[work.lease.namespace]) {
+        for case let work? in AgentWork.all(in: list, currency: currency).map({
+            $0.matched(by: match, namespaceLabels: labels?[$0.lease.namespace])
+        }) {
             let lease: WorkloadLease = work.lease
-            let live: JSONValue?? = try await unlessForbidden {
-                try await find(lease.resourceKind, namespace: lease.namespace, name: lease.name)
-            }
-            if live.flatMap(\.self).map(work.isForeign) != true { found.append(work) }
+            // The controller looks for a takeover again, so a failed read must not stop an emergency.
+            let live: JSONValue? = try? await find(lease.resourceKind, namespace: lease.namespace, name: lease.name)
+            if live.map(work.isForeign) != true { found.append(work) }
         }
         return found
     }

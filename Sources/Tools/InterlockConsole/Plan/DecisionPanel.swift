@@ -164,7 +164,18 @@ struct DecisionPanel {
                 button("grant", "Approve as a grant"),
             ])
         let mayEnd: Bool = object.plan?.changes.contains(where: \.mayAddPods) == true
-        return HTML([mayEnd ? lease : "", task.isAppliedByRequester ? grant : ""])
+        let actions: HTML = ConsoleParts.more(
+            "Allow this action for a while",
+            [
+                ConsoleParts.quiet(
+                    "The agent can repeat the routine actions of this request on any object of the namespace, and nothing else."
+                ),
+                field("actions", "Allow for", "2h"), button("grant", "Allow only this action"),
+            ])
+        let existing: [PlannedChange] = object.plan?.changes.filter { $0.uid != nil } ?? []
+        let mayGrant: Bool =
+            task.isAppliedByRequester && !existing.contains { !$0.effects.isEmpty || $0.hourlyIncrease != nil }
+        return HTML([mayEnd ? lease : "", mayGrant && !existing.isEmpty ? actions : "", mayGrant ? grant : ""])
     }
 
     private var approve: HTML {

@@ -60,11 +60,14 @@ struct ConsoleActions: Sendable {
             return value
         }
         guard form["verb"] != AnswerVerb.deny.rawValue else { return nil }
+        let actions: DurationString? = try value(
+            "actions", such: "a duration such as 2h", DurationString.init(parsing:))
         let terms: ApproverTerms? = try ApproverTerms(
             lease: try value("lease", such: "a duration such as 4h", DurationString.init(parsing:)),
-            grantFor: try value("for", such: "a duration such as 12h", DurationString.init(parsing:)),
+            grantFor: try actions ?? value("for", such: "a duration such as 12h", DurationString.init(parsing:)),
             gpus: try value("gpus", such: "a number of GPUs") { Int($0) },
-            budget: try value("budget", such: "an amount such as 300", Money.init(parsing:)))
+            budget: try value("budget", such: "an amount such as 300", Money.init(parsing:)),
+            isActionsOnly: actions != nil)
         // Values that were typed count whichever button is pressed, so that a request is never approved without its end.
         guard terms != nil || !["lease", "grant"].contains(form["verb"]) else {
             throw ClientError(.invalid, "nothing was approved: enter a duration")

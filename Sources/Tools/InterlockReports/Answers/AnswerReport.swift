@@ -76,7 +76,13 @@ package struct AnswerReport {
         if now.isWaiting, now.plan?.digest == digest, !now.openNeeds.isEmpty, let text = now.summary?.approvals.text {
             return terminal.paragraph(text + ".")
         }
-        if now.state == ConditionReason.denied, now.verdict?.decision != .deny { return ["The change is stopped."] }
+        if now.state == ConditionReason.denied, now.verdict?.decision != .deny {
+            return [
+                now.grant.flatMap {
+                    $0.stoppedAt == nil ? "The extension is denied. The grant continues until \($0.until)." : nil
+                } ?? "The change is stopped."
+            ]
+        }
         let state = "It is \(now.state) now" + (now.message.map { ": \($0)" } ?? ".")
         return terminal.paragraph(state)
     }

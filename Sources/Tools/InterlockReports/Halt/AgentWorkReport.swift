@@ -46,6 +46,10 @@ package struct AgentWorkReport {
     }
 
     private static func state(of item: AgentWork) -> String {
+        if item.isDoubtful {
+            return
+                "it is unknown whether this policy matches it; to end it, halt all agents, or a policy that names this one"
+        }
         guard item.canEnd else { return "Interlock cannot take back what the agent added, so undo that yourself" }
         guard item.isLeased else { return "it has no end; ending it \(item.lease.ending.words())" }
         return item.lease.message ?? item.lease.summary

@@ -47,6 +47,7 @@ extension PolicySummary {
     private static func text(of ceilings: Ceilings) -> String? {
         let parts: [String] = [
             ceilings.hourly.map { "\($0.text) more per hour" }, ceilings.gpus.map { "\($0) GPUs" },
+            ceilings.dailyTotal.map { "\($0.text) per day for GPU workloads with an end" },
             ceilings.cpus.map { "\($0) CPUs" }, ceilings.memory.map { "\($0) of memory" },
             ceilings.pods.map { "\($0) pods" },
         ].compactMap(\.self)

@@ -30,7 +30,8 @@ struct SnapshotTests {
             { $0[ObjectKey(namespace: "shop", name: "own")] = nil }, { $0.existing = .empty },
             { $0.machines = .unknown },
             { $0.workloads = [CountedWorkload()] }, { $0.leases = [WorkloadLease()] },
-            { $0.increases = [RecentIncrease()] },
+            { $0.increases = [RecentIncrease()] }, { $0.grantPeriods = [GrantPeriod()] },
+            { $0.runningGrants[ObjectKey(name: "t")] = GrantStatus() },
             { $0.operations = [RecentOperation()] }, { $0.namespaceLabels["shop"] = ["a": "b"] },
             { $0.grants = [GrantReserve(namespace: "shop", task: "t", agent: "a", until: Fixture.now)] },
         ]

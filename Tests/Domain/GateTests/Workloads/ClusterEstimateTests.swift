@@ -32,18 +32,19 @@ struct ClusterEstimateTests {
             ])
     }
 
+    /// A pod with one GPU pays for the whole node that it launches.
     static let places: [(String, Int64)] = [
-        ("{}", 4), ("nodeSelector: {fleet: lab}", 1), (serve, 2), ("nodeSelector: {disk: ssd}", 2),
-        ("nodeSelector: {tier: '3'}", 4), ("nodeName: lab-1", 1), ("nodeSelector: {kubernetes.io/hostname: lab-1}", 1),
+        ("{}", 32), ("nodeSelector: {fleet: lab}", 1), (serve, 2), ("nodeSelector: {disk: ssd}", 2),
+        ("nodeSelector: {tier: '3'}", 32), ("nodeName: lab-1", 1), ("nodeSelector: {kubernetes.io/hostname: lab-1}", 1),
         ("nodeSelector: {fleet: serve, karpenter.k8s.aws/instance-family: g6}", 1),
         ("nodeSelector: {fleet: serve, nvidia.com/gpu.product: NVIDIA-L4}", 1),
-        ("tolerations: [{key: team, value: a}]", 10), ("tolerations: [{key: team, value: b}]", 4),
-        ("tolerations: [{operator: Exists}]", 10), ("tolerations: [{operator: Exists, effect: NoExecute}]", 4),
-        ("{tolerations: [{operator: Exists}], nodeSelector: {fleet: train, karpenter.sh/capacity-type: spot}}", 3),
+        ("tolerations: [{key: team, value: a}]", 80), ("tolerations: [{key: team, value: b}]", 32),
+        ("tolerations: [{operator: Exists}]", 80), ("tolerations: [{operator: Exists, effect: NoExecute}]", 32),
+        ("{tolerations: [{operator: Exists}], nodeSelector: {fleet: train, karpenter.sh/capacity-type: spot}}", 24),
         (affinity("{key: fleet, operator: NotIn, values: [tune]}"), 2),
-        (affinity("{key: tier, operator: DoesNotExist}"), 2), (affinity("{key: tier, operator: Exists}"), 4),
+        (affinity("{key: tier, operator: DoesNotExist}"), 2), (affinity("{key: tier, operator: Exists}"), 32),
         (affinity("{key: tier, operator: Lt, values: ['2']}"), 1),
-        (affinity("{key: tier, operator: Gt, values: ['2']}"), 4),
+        (affinity("{key: tier, operator: Gt, values: ['2']}"), 32),
         (affinity("{key: fleet, operator: In, values: [lab]}", "{key: fleet, operator: In, values: [serve]}"), 2),
     ]
 
@@ -64,7 +65,10 @@ struct ClusterEstimateTests {
 
     @Test("pods that may start a group without nodes get the dearest price, and the plan says why", arguments: unseen)
     func lastResort(pod: String, reason: String) throws {
-        let cost = try Self.world.scale(pod).plan.cost
+        // A whole node of eight GPUs would cost more than the dearest GPU.
+        var world = Self.world
+        world.nodePools = [World.nodePool("serve", ["g6.xlarge", "g6e.xlarge"])]
+        let cost = try world.scale(pod).plan.cost
         #expect(cost?.hourlyAfter == Money(20))
         #expect(cost?.note?.contains("the dearest in the PriceBooks") == true && cost?.note?.contains(reason) == true)
     }

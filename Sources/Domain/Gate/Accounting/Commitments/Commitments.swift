@@ -43,6 +43,9 @@ public struct Commitments: Sendable {
     package var leases: [WorkloadLease] = []
     /// What the running grants can still spend.
     package var grants: [GrantReserve] = []
+    /// The grants that allow writes, by their tasks.
+    package var runningGrants: [ObjectKey: GrantStatus] = [:]
+    package var grantPeriods: [GrantPeriod] = []
     /// The recent increases without approval.
     package var increases: [RecentIncrease] = []
     /// The routine operations without approval.
@@ -61,6 +64,7 @@ public struct Commitments: Sendable {
         revision === other.revision && existing === other.existing && machines === other.machines
             && gpusHeld == other.gpusHeld && gpusHeldByWorkload == other.gpusHeldByWorkload
             && workloads == other.workloads && leases == other.leases && grants == other.grants
+            && runningGrants == other.runningGrants && grantPeriods == other.grantPeriods
             && increases == other.increases && operations == other.operations
             && namespaceLabels == other.namespaceLabels
     }

@@ -9,6 +9,10 @@ package struct ClusterWorkloads: Sendable {
     private var namespaces: [String: NamespaceWorkloads] = [:]
     private var nodes: [String: KnownNode] = [:]
     private var nodePools: [String: ClusterNodePool] = [:]
+    /// By the names of nodes that may be autoscaled, including unknown ones.
+    private var tenants: [String: NodeTenants] = [:]
+    private var forgottenBefore: Timestamp?
+    private var unpriced: UnpricedPods = UnpricedPods()
     package private(set) var queues: Queues = Queues()
     package private(set) var unread: [UnreadWorkloads] = []
     /// The time from which every readable pod was seen; nil before their first list.
@@ -40,7 +44,8 @@ package struct ClusterWorkloads: Sendable {
             ?? ClusterMachines(nodes.values.filter { $0.deletedAt == nil }.map(\.node), Array(nodePools.values))
         let inventory = WorkloadInventory(
             sections: sections, nodes: nodes, machines: machines, queues: queues, unread: unread,
-            podsWatchedSince: podsWatchedSince)
+            podsWatchedSince: podsWatchedSince, tenants: tenants,
+            tenantsSince: [forgottenBefore, podsWatchedSince.map { $0 + .seconds(-3_600) }].compactMap(\.self).max())
         self.machines = machines
         current = inventory
         return inventory
@@ -48,7 +53,7 @@ package struct ClusterWorkloads: Sendable {
 
     /// The pods, workloads or autoscalers of a kind.
     package func keys(of kind: TargetKind) -> Set<ObjectKey> {
-        var keys: Set<ObjectKey> = []
+        var keys: Set<ObjectKey> = kind == .pod ? Set(unpriced.nodes.keys) : []
         for (namespace, workloads) in namespaces {
             let ids: [WorkloadID] = Array(workloads.objects.keys) + workloads.scalers.keys
             let names: [String] =
@@ -59,6 +64,9 @@ package struct ClusterWorkloads: Sendable {
     }
 
     package func hasPod(_ key: ObjectKey) -> Bool { namespaces[key.namespace]?.pods[key.name] != nil }
+
+    /// False if a pod without devices certainly costs nothing there.
+    package func mayBeShared(node name: String) -> Bool { nodes[name]?.mayBeAutoscaled ?? true }
 
     package var nodeKeys: Set<ObjectKey> { Set(nodes.keys.map { ObjectKey(name: $0) }) }
 
@@ -76,15 +84,41 @@ package struct ClusterWorkloads: Sendable {
     @discardableResult
     package mutating func set(_ pod: PodRecord, for key: ObjectKey, at now: Timestamp) -> Bool {
         hasQueuedWork = hasQueuedWork || pod.queue != nil
-        let hasChanged = update(key.namespace) { $0.set(pod, named: key.name, at: now) }
-        if hasChanged { noteKinds(from: pod.owner, in: key.namespace) }
+        let old: PodRecord? = namespaces[key.namespace]?.pods[key.name]
+        guard update(key.namespace, { $0.set(pod, named: key.name, at: now) }) else { return false }
+        noteKinds(from: pod.owner, in: key.namespace)
+        if old?.uid != pod.uid { noteTenant(old, in: key.namespace, endedAt: now) }
+        noteTenant(namespaces[key.namespace]?.pods[key.name], in: key.namespace)
+        return true
+    }
+
+    /// For a bound pod without devices, which counts only on an autoscaled accelerator node.
+    ///
+    /// - Parameter pod: nil if it keeps no node.
+    package mutating func set(
+        withoutDevices pod: PodRecord?, for key: ObjectKey, at now: Timestamp, lastSeen: Timestamp?
+    ) -> Bool {
+        if let pod, nodes[pod.node ?? ""]?.mayBeShared == true { return set(pod, for: key, at: now) }
+        // It can have replaced a pod with devices while no watch was running.
+        let hasChanged: Bool = hasPod(key) && delete(pod: key, at: now, lastSeen: lastSeen)
+        unpriced.set(pod, for: key)
         return hasChanged
+    }
+
+    private mutating func noteTenant(_ pod: PodRecord?, in namespace: String, endedAt: Timestamp? = nil) {
+        guard let pod, let node = pod.node, let from = pod.from, mayBeShared(node: node) else { return }
+        tenants[node, default: NodeTenants()].pods[pod.uid] = NodeTenants.Tenant(
+            namespace: namespace, template: pod.template, from: from, until: pod.until ?? endedAt)
+        guard nodes[node]?.emptyTime != nil else { return }
+        for tenant in tenants[node]?.pods ?? [:] { outdate(tenant.value.namespace) }
     }
 
     /// - Parameter lastSeen: nil if the deletion itself was observed.
     @discardableResult
     package mutating func delete(pod key: ObjectKey, at now: Timestamp, lastSeen: Timestamp? = nil) -> Bool {
-        update(key.namespace) { workloads in
+        unpriced.set(nil, for: key)
+        noteTenant(namespaces[key.namespace]?.pods[key.name], in: key.namespace, endedAt: now)
+        return update(key.namespace) { workloads in
             workloads.delete(pod: key.name, at: now, lastSeen: lastSeen)
                 || workloads.set(nil, for: WorkloadID(.pod, key.name))
         }
@@ -104,9 +138,24 @@ package struct ClusterWorkloads: Sendable {
     /// - Parameter node: nil if it was deleted.
     @discardableResult
     package mutating func set(_ node: ClusterNode?, named name: String, at now: Timestamp) -> Bool {
-        let new = node.map { KnownNode(node: $0) } ?? nodes[name].map { $0.deleted(at: now) }
+        let new = node.map { KnownNode($0, nodePools, after: nodes[name]) } ?? nodes[name].map { $0.deleted(at: now) }
         guard new != nodes[name] else { return false }
+        let wasFixed: Bool = !mayBeShared(node: name)
         nodes[name] = new
+        if new?.mayBeAutoscaled != true {
+            tenants[name] = nil
+            _ = unpriced.remove(on: name)
+        } else if new?.mayBeShared == true {
+            for (key, pod) in unpriced.remove(on: name) {
+                set(nil, for: WorkloadID(.pod, key.name), in: key.namespace)
+                set(pod, for: key, at: now)
+            }
+        }
+        if wasFixed, mayBeShared(node: name) {
+            for (namespace, workloads) in namespaces where workloads.nodes.contains(name) {
+                for pod in workloads.pods.values where pod.node == name { noteTenant(pod, in: namespace) }
+            }
+        }
         outdateNamespaces(on: name)
         forgetMachines()
         return true
@@ -117,7 +166,15 @@ package struct ClusterWorkloads: Sendable {
     package mutating func set(nodePool object: JSONValue?, named name: String) -> Bool {
         let new: ClusterNodePool? = object.map(ClusterNodePool.init)
         guard nodePools[name]?.template != new?.template else { return false }
+        let emptyTime: Duration? = nodePools[name]?.template.emptyTime
         nodePools[name] = new
+        // The nodes of a deleted NodePool cost the same until they are gone.
+        if let new, new.template.emptyTime != emptyTime {
+            for (node, known) in nodes where known.node.origin.source == .nodePool(name) {
+                nodes[node]?.emptyTime = new.template.emptyTime
+                outdateNamespaces(on: node)
+            }
+        }
         forgetMachines()
         return true
     }
@@ -145,10 +202,18 @@ package struct ClusterWorkloads: Sendable {
 
     /// Drops the deleted pods and nodes that every ledger has counted.
     package mutating func forget(endedBefore time: Timestamp) {
+        forgottenBefore = time
+        // The last pods of a node pay for it while it is empty, and a later pod must not pass for its first one.
+        for (name, old) in tenants {
+            let node: KnownNode? = nodes[name].flatMap { $0.deletedAt.map { $0 <= time } == true ? nil : $0 }
+            let kept: Duration = node?.emptyTime.map { max($0, NodeTenants.launchTime) } ?? .zero
+            let rest: [Int: NodeTenants.Tenant] = old.pods.filter { $0.value.until.map { $0 + kept > time } ?? true }
+            if rest.count != old.pods.count { tenants[name] = rest.isEmpty ? nil : NodeTenants(pods: rest) }
+        }
         for name in Array(namespaces.keys) {
-            _ = update(name) { workloads in
+            _ = update(name) { [tenants] workloads in
                 let before = workloads.deletedPods.count
-                workloads.forget(endedBefore: time)
+                workloads.forget(endedBefore: time) { tenants[$0.node ?? ""]?.pods[$0.uid] != nil }
                 return workloads.deletedPods.count != before
             }
         }
@@ -186,12 +251,4 @@ package struct ClusterWorkloads: Sendable {
             if ownerKinds.count < 256 || WorkloadKinds.definitions[id.kind] != nil { ownerKinds.insert(id.kind) }
         }
     }
-}
-
-/// A node that exists, or was deleted a short while ago.
-struct KnownNode: Sendable, Hashable {
-    let node: ClusterNode
-    var deletedAt: Timestamp?
-
-    func deleted(at now: Timestamp) -> KnownNode { KnownNode(node: node, deletedAt: deletedAt ?? now) }
 }

@@ -38,7 +38,7 @@ extension CountedWorkload {
 
     /// The size that the workload shows. One that is about to leave its queue shows none yet.
     func shown(by seen: NamespaceSums.Workload?) -> WorkloadAmount? {
-        seen?.isWaiting == true && isWaiting != true ? nil : seen?.estimate
+        seen?.isWaiting == true && isWaiting != true ? nil : seen?.estimate ?? (gpus == 0 ? seen?.pods : nil)
     }
 
     /// The part of the admitted size that the workload does not show yet.

@@ -136,8 +136,8 @@ struct NamespaceWorkloads: Sendable {
     }
 
     /// Drops the deleted pods that ended before a time, and the deleted objects that only they referred to.
-    mutating func forget(endedBefore time: Timestamp) {
-        deletedPods.removeAll { ($0.pod.until ?? time) <= time }
+    mutating func forget(endedBefore time: Timestamp, except isKept: (PodRecord) -> Bool) {
+        deletedPods.removeAll { ($0.pod.until ?? time) <= time && !isKept($0.pod) }
         nodes = Set(pods.values.lazy.compactMap(\.node)).union(deletedPods.lazy.compactMap(\.pod.node))
         owners = []
         for pod in pods.values { noteOwners(from: pod.owner) }

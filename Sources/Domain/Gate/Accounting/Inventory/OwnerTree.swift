@@ -125,6 +125,9 @@ private struct Builder {
         sum.pods.count += 1
         if pod.queue == nil { sum.queue = nil }
         guard let node = pod.node, pricing.knows(node: node) else { return sum.unplaced += 1 }
+        if let rest = pricing.rest(of: pod).last, rest.until == nil {
+            sum.pods.amount += WorkloadAmount(gpuUnits: 0, hourly: rest.hourly)
+        }
         guard let holding = pricing.holding(of: pod.template, on: node) else { return }
         let share = holding.share
         if let pool = holding.pool { return sum.gpuUnitsOnPools[pool, default: 0] += share.gpuUnits }

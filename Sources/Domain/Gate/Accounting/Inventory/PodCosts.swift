@@ -5,6 +5,11 @@ import KubeCore
 struct PodCosts: Sendable {
     /// Pods that ran for the same time.
     struct Run: Sendable, Hashable {
+        /// What the pods pay for. The last two exist only on autoscaled nodes.
+        enum Part: Sendable {
+            case gpus, restOfNode, emptyNode
+        }
+
         let owner: WorkloadID
         let labels: [String: String]
         var agent: String?
@@ -13,7 +18,8 @@ struct PodCosts: Sendable {
         /// Nil while they run.
         var until: Timestamp?
         /// When an owner stops them at the latest.
-        let deadline: Timestamp?
+        var deadline: Timestamp?
+        var part: Part = .gpus
         var isAssumed: Bool = false
         /// Which price to add, if an upper bound or nothing is charged.
         var missingPrice: String?
@@ -26,6 +32,8 @@ struct PodCosts: Sendable {
     private(set) var rates: [[String: String]: SpendRates] = [:]
     /// Whether not even an upper bound is known for some pod.
     private(set) var hasUnpriced: Bool = false
+    /// What new nodes have cost until their first pod was bound. Only grants count this, because a ledger cannot charge past time.
+    private(set) var startups: [(owner: WorkloadID, at: Timestamp, cost: Money)] = []
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
@@ -36,6 +44,7 @@ struct PodCosts: Sendable {
         meter.includesPools = includesPools
         for (name, pod) in section.workloads.pods { meter.add(pod, named: name, to: &runs) }
         for (name, pod) in section.workloads.deletedPods { meter.add(pod, named: name, to: &runs) }
+        startups = meter.startups
         for (run, amount) in runs {
             let interval = NodeCostInterval(
                 name: "", hourly: amount.hourly, from: run.from, until: run.until, agent: run.agent, task: run.task,
@@ -64,6 +73,7 @@ private struct Meter {
     private var lineages: [WorkloadID: Lineage] = [:]
     /// Whether pods on the nodes of pools cost their share, too, although the pool pays for the whole node.
     var includesPools: Bool = false
+    private(set) var startups: [(owner: WorkloadID, at: Timestamp, cost: Money)] = []
 
     init(
         _ section: WorkloadInventory.Section, since start: Timestamp, raised: [RaisedWorkload],
@@ -81,8 +91,12 @@ private struct Meter {
     }
 
     mutating func add(_ pod: PodRecord, named name: String, to runs: inout [PodCosts.Run: WorkloadAmount]) {
-        guard let node = pod.node, let bound = pod.from, pod.until.map({ $0 > start }) ?? true else { return }
+        guard let node = pod.node, let bound = pod.from, pod.until.map({ $0 > start }) ?? true || paysEmptyNode(pod)
+        else { return }
         let lineage = lineage(of: pod, named: name)
+        if includesPools, bound > start, let cost = periods[0].pricing.startupCost(of: pod) {
+            startups.append((lineage.top, bound, cost))
+        }
         let whole = PodCosts.Run(
             owner: lineage.top, labels: lineage.labels ?? pod.labels, from: max(bound, start), until: pod.until,
             deadline: lineage.deadline)
@@ -96,13 +110,42 @@ private struct Meter {
         var run = whole
         for index in 0...edges.count {
             let from = index == 0 ? whole.from : edges[index - 1]
-            let payer = lineage.payers.first { $0.since <= from.microseconds && $0.endedAt.map { from < $0 } ?? true }
+            // An empty node is charged to whoever paid for the pod last.
+            let time: Timestamp = pod.until.flatMap { $0 <= from ? $0 + .seconds(-1) : nil } ?? from
+            let payer = lineage.payers.first { $0.since <= time.microseconds && $0.endedAt.map { time < $0 } ?? true }
             run.from = from
             run.until = index < edges.count ? edges[index] : whole.until
             run.agent = payer?.agent
             run.task = payer?.task
             run.isAssumed = pod.lastSeen.map { $0 <= from } ?? false
-            if let (priced, amount) = price(run, of: pod, on: node) { runs[priced, default: .zero] += amount }
+            if pod.until.map({ $0 > start }) ?? true, let (priced, amount) = price(run, of: pod, on: node) {
+                runs[priced, default: .zero] += amount
+            }
+            addRest(of: pod, during: run, isLast: index == edges.count, to: &runs)
+        }
+    }
+
+    private mutating func paysEmptyNode(_ pod: PodRecord) -> Bool {
+        periods[0].pricing.rest(of: pod, includesPools: includesPools).last?.until.map { $0 > start } ?? false
+    }
+
+    private mutating func addRest(
+        of pod: PodRecord, during run: PodCosts.Run, isLast: Bool, to runs: inout [PodCosts.Run: WorkloadAmount]
+    ) {
+        let period: Int = periods.lastIndex { $0.from <= run.from } ?? 0
+        let existing: WorkloadInventory = periods[period].pricing.pools.commitments.existing
+        for slice in periods[period].pricing.rest(of: pod, includesPools: includesPools) {
+            var part: PodCosts.Run = run
+            part.from = max(run.from, slice.from, existing.tenantsSince ?? run.from)
+            part.until = [isLast ? nil : run.until, slice.until].compactMap(\.self).min()
+            (part.part, part.deadline) = slice.isEmpty ? (.emptyNode, nil) : (.restOfNode, run.deadline)
+            // Until pods were watched, others may have shared the node.
+            let watched: Timestamp = max(part.from, existing.podsWatchedSince ?? part.from)
+            var unseen: PodCosts.Run = part
+            (unseen.until, unseen.isAssumed, part.from) = (min(watched, part.until ?? watched), true, watched)
+            for piece in [unseen, part] where piece.until.map({ $0 > piece.from }) ?? true {
+                runs[piece, default: .zero] += WorkloadAmount(gpuUnits: 0, hourly: slice.hourly)
+            }
         }
     }
 

@@ -21,8 +21,10 @@ package struct PodUsage: Sendable {
     ) {
         var runs: [(namespace: String, run: PodCosts.Run, amount: WorkloadAmount)] = []
         for (namespace, costs) in context.podCosts(of: policy, since: start, slack: .seconds(600)) {
-            for (run, amount) in costs.runs
+            for (var run, amount) in costs.runs
             where run.until.map({ $0 > start }) ?? true && policy?.selects(run.labels) ?? true {
+                // The budgets of 0.4.0 have no room for this part, so it ends nothing in the month of the upgrade.
+                if run.part != .gpus, !(ledger.countsNodes ?? (ledger.through == nil)) { run.isAssumed = true }
                 runs.append((namespace, run, amount))
             }
         }

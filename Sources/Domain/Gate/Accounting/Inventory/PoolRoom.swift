@@ -74,13 +74,21 @@ struct PoolRoom: Sendable {
 
     /// Nil if the cluster is not known, or the pod has no single kind of accelerator.
     func reach(of set: PodSet, _ pod: Accelerators, prices: PriceTable) -> PodReach? {
-        guard pod.units.count == 1, let (resource, units) = pod.units.first else { return nil }
+        guard pod.units.count == 1 || (pod.isNothing && launchesAccelerators(set, prices: prices)) else { return nil }
+        let (resource, units): (String?, Int) = pod.units.first.map { ($0.key, $0.value) } ?? (nil, 0)
         let requested: Set<String> = Set(set.devices.resources.keys).union([resource].compactMap(\.self))
         let demand = ClusterChoices.Demand(
             placement: set.placement, resource: resource, gpuUnits: units, requested: requested)
         let reach: PodReach? = reach(of: demand, prices: prices)
         reads?.note(reach, of: demand, in: self)
         return reach
+    }
+
+    /// Whether pods without a device select autoscaled accelerator nodes. Those of a DaemonSet launch none.
+    func launchesAccelerators(_ set: PodSet, prices: PriceTable) -> Bool {
+        set.unlimited == nil && (set.mayCost || !set.placement.selection.isOnlyAboutHardware)
+            && commitments.machines.choices(beside: commitments.index.groups, at: prices)?.launchesOnlyAccelerators(
+                for: set.placement.selection) == true
     }
 
     func reach(of demand: ClusterChoices.Demand, prices: PriceTable) -> PodReach? {

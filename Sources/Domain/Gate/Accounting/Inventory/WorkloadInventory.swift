@@ -53,6 +53,9 @@ package final class WorkloadInventory: Sendable {
     let sections: [Section]
     private let byNamespace: [String: Section]
     let nodes: [String: KnownNode]
+    let tenants: [String: NodeTenants]
+    /// A new ledger counts from an earlier time, for which most neighbors of a pod are no longer known.
+    let tenantsSince: Timestamp?
     package let machines: ClusterMachines
     let queues: Queues
     let unread: [UnreadWorkloads]
@@ -68,8 +71,10 @@ package final class WorkloadInventory: Sendable {
 
     init(
         sections: [String: Section], nodes: [String: KnownNode], machines: ClusterMachines, queues: Queues,
-        unread: [UnreadWorkloads], podsWatchedSince: Timestamp? = nil
+        unread: [UnreadWorkloads], podsWatchedSince: Timestamp? = nil, tenants: [String: NodeTenants] = [:],
+        tenantsSince: Timestamp? = nil
     ) {
+        (self.tenants, self.tenantsSince) = (tenants, tenantsSince)
         self.sections = sections.values.sorted { $0.namespace < $1.namespace }
         byNamespace = sections
         self.nodes = nodes

@@ -36,7 +36,7 @@ package final class PodTemplate: Sendable {
 
     /// - Parameter pod: a PodSpec.
     package init(pod: JSONValue, annotations: JSONValue? = nil, claims: ClaimRequests = [:]) {
-        set = PodSet(count: 1, pod: pod, annotations: annotations).with(claims: claims)
+        set = PodSet(count: 1, pod: pod, annotations: annotations, withAllRequests: true).with(claims: claims)
     }
 
     /// The claims that other pods can use, too; nil unless it has no other devices.
@@ -50,7 +50,7 @@ package final class PodTemplate: Sendable {
     package var lacksClaims: Bool { self.set.devices.claims.contains { self.set.claims[$0.title] == nil } }
 }
 
-/// What is kept of a pod that requests devices.
+/// What is kept of a pod that requests devices, or that keeps an autoscaled accelerator node.
 package struct PodRecord: Sendable, Equatable {
     /// A hash of its UID, which tells it from an earlier pod of the same name.
     let uid: Int

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The GPUs of all pods of a workload, who pays for them, and what they cost.
@@ -32,6 +33,11 @@ struct WorkloadSize: Sendable, Hashable {
     private(set) var unknownPrice: String?
     /// Whether no PriceBook could make its GPUs known.
     private(set) var isUncountable: Bool = false
+    /// Nil unless its pods can launch nodes.
+    private(set) var nodes: NodePacking?
+    /// The part of `hourly` for the room that stays free on those nodes.
+    private var unusedHourly: Money = .zero
+    private var selections: [NodeSelection] = []
     /// What the price assumes.
     private(set) var assumption: String?
     /// What the pods ask for that the pool which they name does not have.
@@ -54,7 +60,8 @@ struct WorkloadSize: Sendable, Hashable {
             (hasAccelerators, isUnbound, isUncountable) = (true, true, true)
             (unknownGPUs, unknownOutside) = (reason, reason)
         }
-        for var set in shape.podSets where set.mayCost || named != nil {
+        for var set in shape.podSets
+        where set.mayCost || named != nil || pools.launchesAccelerators(set, prices: prices) {
             set.count = min(shape.count(of: set, bound) * copies, 1 << 20)
             if bound != .most { set.unlimited = nil }
             let key = named ?? pools.pool(selectedBy: set.placement, in: namespace)
@@ -91,7 +98,10 @@ struct WorkloadSize: Sendable, Hashable {
             if self.pools.isEmpty { self.pools = binding }
             if !binding.isEmpty, binding == self.pools { gpuUnitsOnPool += own }
         }
-        guard !pod.isNothing || prices.hasOnlyGPUMachines(at: set.placement) else { return }
+        guard
+            !pod.isNothing || prices.hasOnlyGPUMachines(at: set.placement)
+                || pools.launchesAccelerators(set, prices: prices)
+        else { return }
         hasAccelerators = hasAccelerators || !pod.isNothing
         gpuUnits += own
         let unknown = set.unlimited ?? (set.count > 0 ? pod.unknown : nil)
@@ -107,6 +117,13 @@ struct WorkloadSize: Sendable, Hashable {
         case .success(let price):
             hourly = hourly + (paid == 0 ? price.hourly : price.hourly.scaled(by: Int64(own - paid), over: Int64(own)))
             assumption = assumption ?? price.assumption
+            nodes = nodes ?? price.nodes
+            guard let packing = price.nodes else { return }
+            if packing.overrun(at: hourly) > nodes?.overrun(at: hourly) ?? .zero { nodes = packing }
+            if paid == 0, packing.hourly(ofPods: set.count) == price.hourly {
+                unusedHourly = unusedHourly + price.hourly - packing.share(ofPods: set.count)
+            }
+            selections.append(set.placement.selection)
         case .failure(let problem): unknownPrice = unknownPrice ?? problem.message
         }
     }
@@ -122,6 +139,16 @@ struct WorkloadSize: Sendable, Hashable {
         contradiction = contradiction ?? mismatch
         if isNamed { missingLabel = missingLabel ?? set.placement.missingLabel(for: spec) }
         return mismatch == nil
+    }
+
+    var leasedNodes: LeasedNodes {
+        var leased = LeasedNodes()
+        let terms: Set<[[LabelTest]]> = Set(selections.map(\.terms))
+        let tests: [String] = terms.joined().joined().map { "\($0.key) \($0.test) \($0.values.sorted())" }.sorted()
+        leased.selection = String(ContentDigest.sha256(tests.json).suffix(8))
+        leased.hourly = terms.count == 1 ? hourly - unusedHourly : hourly
+        (leased.nodeHourly, leased.overrun) = (nodes?.hourly ?? .zero, nodes?.overrun(at: hourly) ?? .zero)
+        return leased
     }
 
     /// The first of `pools`.
@@ -142,6 +169,14 @@ struct WorkloadSize: Sendable, Hashable {
     func costing(atMost paid: Money?) -> WorkloadSize {
         var size = self
         size.hourly = min(hourly, paid ?? hourly)
+        return size
+    }
+
+    /// The same if the pods beyond an earlier size find no room on the nodes of that size.
+    func onNewNodes(after earlier: WorkloadSize) -> WorkloadSize {
+        guard let nodes, pods > earlier.pods else { return self }
+        var size = self
+        size.hourly = max(hourly, earlier.hourly + nodes.hourly(ofPods: pods - earlier.pods))
         return size
     }
 

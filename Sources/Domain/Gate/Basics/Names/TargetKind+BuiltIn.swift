@@ -12,7 +12,16 @@ extension TargetKind {
 
 extension TargetKind {
     /// A DaemonSet cannot be stopped, and roles or cloud identities can already refer to the name of a new service account.
-    package static let grantable: [TargetKind] = [
-        .pod, .job, .cronJob, .deployment, .statefulSet, .service, .configMap, .secret,
-    ]
+    package static let grantable: [TargetKind] =
+        [
+            .pod, .job, .cronJob, .deployment, .statefulSet, .service, .configMap, .secret, .claim,
+            .horizontalPodAutoscaler,
+        ] + ofOperators
+
+    /// The workloads of operators that Interlock can stop.
+    package static let ofOperators: [TargetKind] = [
+        "JobSet.jobset.x-k8s.io", "RayJob.ray.io", "RayCluster.ray.io", "PyTorchJob.kubeflow.org",
+        "MPIJob.kubeflow.org",
+        "TrainJob.trainer.kubeflow.org", "LeaderWorkerSet.leaderworkerset.x-k8s.io", "Rollout.argoproj.io",
+    ].compactMap(TargetKind.init(rawValue:))
 }

@@ -16,6 +16,7 @@ struct ObjectPods: Sendable, Hashable {
     init?(in spec: JSONValue?, of kind: TargetKind) {
         guard let spec, kind != .configMap else { return nil }
         collect(spec)
+        if kind == .grant { serviceAccounts += spec["serviceAccounts"]?.arrayValue?.compactMap(\.stringValue) ?? [] }
         images = images.withoutRepetition
         serviceAccounts = serviceAccounts.withoutRepetition
     }

@@ -7,6 +7,8 @@ extension History {
         /// What a step is counted for. Only steps with the same subject add up.
         enum Subject: Sendable, Hashable {
             case size, minimumSize, cost
+            /// What workloads can cost until their end.
+            case total
             case operation(AllowedAction)
         }
 
@@ -34,6 +36,7 @@ extension History {
         var count: Int = 0
         var pods: Int = 0
         var hourly: Money = .zero
+        var total: Money = .zero
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -78,7 +81,8 @@ extension History.Step {
     func shows(_ earlier: Self) -> Bool {
         switch subject {
         case .size, .minimumSize: true
-        case .cost: hasRequester(of: earlier)
+        case .cost: earlier.subject == .cost && hasRequester(of: earlier)
+        case .total: false
         case .operation: name != nil && hasTarget(of: earlier)
         }
     }
@@ -96,6 +100,7 @@ extension History.Step {
         both.count = count + later.count
         both.pods = pods + later.pods
         both.hourly = hourly + later.hourly
+        both.total = total + later.total
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

@@ -5,6 +5,9 @@ import KubeCore
 ///
 /// Statuses store a history as a list of `StoredStep`.
 struct History: Sendable {
+    /// The window of totals, whichever one the other steps in their list have.
+    static let day: DurationString = .hours(24)
+
     /// The oldest first.
     private(set) var steps: [Step]
 
@@ -12,7 +15,10 @@ struct History: Sendable {
 
     /// The steps that still count. One without a time is treated as current, and a window of zero has no steps.
     func within(_ window: DurationString, at now: Timestamp) -> History {
-        filter { step in window.milliseconds > 0 && (step.at.map { now - $0 < window.duration } ?? true) }
+        filter { step in
+            let window: DurationString = step.subject == .total ? Self.day : window
+            return window.milliseconds > 0 && (step.at.map { now - $0 < window.duration } ?? true)
+        }
     }
 
     /// All steps as one, with the time of the earliest: the size at the start, and what was added since.
@@ -49,8 +55,11 @@ struct History: Sendable {
             rest.count -= step.count
             rest.pods = max(0, rest.pods - step.pods)
             rest.hourly = max(.zero, rest.hourly - step.hourly)
+            rest.total = max(.zero, rest.total - step.total)
             steps[same] = rest
-            if rest.count == 0, rest.pods == 0, rest.hourly == .zero, !rest.isScale { steps.remove(at: same) }
+            if rest.count == 0, rest.total == .zero, rest.pods == 0, rest.hourly == .zero, !rest.isScale {
+                steps.remove(at: same)
+            }
         }
     }
 

@@ -77,12 +77,15 @@ extension RecentIncrease: StoredStep {
         minHourlyBefore = step.minHourlyBefore
         pods = step.pods
         hourly = step.hourly
+        total = step.subject == .total ? step.total : nil
     }
 
     var step: History.Step {
         History.Step(
-            subject: .cost, at: at, requester: requester, agent: agent, namespace: namespace, kind: kind, name: name,
-            hourlyBefore: hourlyBefore, minHourlyBefore: minHourlyBefore, pods: pods, hourly: hourly)
+            subject: total == nil ? .cost : .total, at: at, requester: requester, agent: agent, namespace: namespace,
+            kind: kind, name: name,
+            hourlyBefore: hourlyBefore, minHourlyBefore: minHourlyBefore, pods: pods, hourly: hourly,
+            total: total ?? .zero)
     }
 }
 

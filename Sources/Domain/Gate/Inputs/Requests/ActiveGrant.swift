@@ -1,14 +1,23 @@
 import Findings
 import InterlockAPI
 import KubeCore
+import Text
 
 /// The admitted grant of a requester, as one write sees it.
 package struct ActiveGrant: Sendable, Hashable {
+    package enum Choice: Sendable, Hashable {
+        case noGrant, anyGrant
+        /// The task of the one that an admitted plan names.
+        case named(String)
+    }
+
     package let task: String
     package let status: GrantStatus
-    /// The Secrets that the write names and that were created under the grant. A name alone proves nothing, because an
-    /// agent can ask to create a Secret that exists, so the caller compares their UIDs.
-    package var ownSecrets: Set<String> = []
+    /// The Secrets and volumes that the write names and that were created under the grant, as `GrantedFields` words them. A name
+    /// alone proves nothing, because an agent can ask to create a Secret that exists, so the caller compares their UIDs.
+    package var ownAccess: Set<String> = []
+    /// For a connection to a pod: the workload that has made the pod.
+    package var workload: TargetChange?
 
     package init(task: String, status: GrantStatus) { (self.task, self.status) = (task, status) }
 
@@ -20,9 +29,6 @@ package struct ActiveGrant: Sendable, Hashable {
 extension GrantStatus {
     /// Whether it allows writes.
     package func isRunning(at now: Timestamp) -> Bool { stoppedAt == nil && now < until }
-
-    /// A spent grant keeps its agent from going on under the allowances of policies, so that the amount holds.
-    package func isSpent(at now: Timestamp) -> Bool { endReason == .exhausted && now < until }
 
     /// The money that is neither spent nor assumed to be; nil without a budget.
     package func left(at now: Timestamp) -> Money? {
@@ -40,6 +46,7 @@ extension GrantStatus {
         guard let budget = terms.budget, let left = left(at: now), terms.gpus > 0 else { return "\(time) left" }
         return
             "\(left.roundedDown.text) of \(budget.text) \(currency ?? "") and \(time) left, \(gpus) of \(terms.gpus) GPUs in use"
+            + (queued.map { ", \(NumberText.count($0, "workload")) queued" } ?? "")
     }
 
     package var stoppingText: String { "\(endText); \(delay ?? "Interlock is ending its workloads")" }
@@ -50,6 +57,13 @@ extension GrantStatus {
         case .exhausted: "the money of the grant is spent"
         case .revoked: "the grant was revoked" + (revokedBy.map { " by \($0.shown)" } ?? "")
         }
+    }
+
+    /// Notes a new workload that a policy allows. The agent can enter and delete it under the grant, which does not end it.
+    package mutating func noteUnleased(_ change: TargetChange, named name: String) {
+        guard let uid = change.state.newUID, objects.count < Self.maximumObjects else { return }
+        objects[uid] = "\(change.kind.name)/\(name)"
+        unleased.append(uid)
     }
 
     /// Notes a write that the grant allows.

@@ -37,8 +37,10 @@ public struct ChangeRequest: Sendable, Hashable {
     package var isWriteWithoutTask: Bool = false
     /// Whether it was admitted already. The earlier increases of its requester then do not add to its cost again.
     var isAdmitted: Bool = false
-    /// For a direct write: the requester's grant in the namespace, if it covers the write.
+    /// The requester's grant that the request counts toward.
     package var grant: ActiveGrant?
+    /// The grants among which the gate may choose that one.
+    package var grantChoice: ActiveGrant.Choice = .noGrant
     /// The commit of a direct edit. Only people read it.
     package var source: ChangeSource?
     /// By the names of pools in the namespace, including those that the request does not change.
@@ -196,6 +198,9 @@ public struct TargetChange: Sendable, Hashable {
 extension TargetChange {
     /// The change of the task that writes it. The name of an indirect change begins with its actor's.
     var stepName: String { String(name.prefix { $0 != "/" }) }
+
+    /// Whether it deletes a workload without its pods.
+    var isOrphaning: Bool { direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true }
 
     /// Whether an autoscaler sets the replicas, and the change leaves them alone. Approvals do not depend on them then.
     var hasAutoscaledReplicas: Bool {

@@ -20,6 +20,12 @@ struct PlannedLease: Sendable, Hashable {
     var start: Start = .new
     /// When the lease began that it continues or renews.
     var since: Timestamp?
-    /// What is left of its grant.
+    /// The budget of its grant.
     var mostTotal: Money?
+    /// Whether the requester has asked for an end before that of its grant.
+    var isShortened: Bool = false
+    /// The length of its grant, for the plan. The rest of that time would change a waiting plan every second.
+    var grantLength: DurationString?
+
+    var shownLength: DurationString { grantLength ?? length }
 }

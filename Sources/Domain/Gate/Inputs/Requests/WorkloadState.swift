@@ -15,6 +15,8 @@ package struct WorkloadState: Sendable, Hashable {
     private var ownerName: String?
     /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
     package var references: [String: JSONValue] = [:]
+    /// The specs of the ResourceFlavors with accelerators that its queue offers.
+    package var flavors: [JSONValue] = []
     /// The minimum replicas of its autoscalers, before and after the change; nil if it has none.
     package var minReplicasBefore: Int?
     package var minReplicasAfter: Int?

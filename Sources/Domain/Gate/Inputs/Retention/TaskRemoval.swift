@@ -33,7 +33,7 @@ package enum TaskRemoval: Sendable, Hashable {
             self = .kept(reason)
             return
         }
-        // A spent grant blocks its agent until its time is over.
+        // The ledger does not list a grant of 0.4.0, which bounds its agent until its time is over.
         let later =
             [status.lease?.endedAt, status.grant?.endReason == .exhausted ? status.grant?.until : nil]
             + status.breakGlass.map(\.reviewed?.at)

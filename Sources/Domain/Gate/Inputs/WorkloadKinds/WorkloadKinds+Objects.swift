@@ -5,7 +5,7 @@ import KubeCore
 /// What the definitions say about single objects.
 extension WorkloadKinds {
     /// Kueue resumes a suspended workload with this label when it has quota.
-    private static let queueLabel: String = "kueue.x-k8s.io/queue-name"
+    fileprivate static let queueLabel: String = "kueue.x-k8s.io/queue-name"
 
     /// The pods of a change's target before the change, and after it. Nil if there is no object, or its kind runs no pods.
     package func shapes(of change: TargetChange, withAllRequests: Bool = false) -> (
@@ -84,6 +84,10 @@ extension WorkloadKinds {
             shape.podSets = try evaluation.podSets(withAllRequests: withAllRequests).map {
                 $0.with(claims: change.claims)
             }
+            for index in shape.podSets.indices
+            where !change.state.flavors.isEmpty && !shape.podSets[index].devices.isEmpty {
+                shape.podSets[index].placement.selection.add(flavors: change.state.flavors)
+            }
             shape.replicas = try evaluation.replicas().map(ReplicaRange.init(exactly:))
             shape.deadline = try evaluation.deadline()
             if let schedule = try evaluation.schedule() {
@@ -109,6 +113,12 @@ extension TargetChange {
         old.labels = state.relabeling?.before ?? labels
         old.state.relabeling = nil
         return old
+    }
+
+    /// The LocalQueue through which its pods pass after the change. Kueue labels the Jobs of a CronJob for a queue named `default`.
+    package var queue: String? {
+        let ofJobs: JSONValue? = after?[path: "jobTemplate", "metadata", "labels", WorkloadKinds.queueLabel]
+        return kind == .cronJob ? ofJobs?.stringValue ?? "default" : ownLabels[WorkloadKinds.queueLabel]
     }
 
     /// Without the labels that the change removes, which `labels` keeps for policies to match.

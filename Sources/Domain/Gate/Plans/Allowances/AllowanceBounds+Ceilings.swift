@@ -4,7 +4,7 @@ import JSON
 extension AllowanceBounds {
     /// A ceiling applies only to a change that adds something, so a workload above it can still be restarted or shrunk.
     func exceeded(_ ceilings: Ceilings, of offer: Offer) -> [String] {
-        var reasons: [String] = []
+        var reasons: [String] = [exceededTotal(of: ceilings, offer)].compactMap(\.self)
         if let limit = ceilings.hourly, let text = costAbove(limit) {
             reasons.append("\(text) \(offer.source("upTo.hourly"))")
         }

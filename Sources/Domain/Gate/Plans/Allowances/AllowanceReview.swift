@@ -60,6 +60,7 @@ struct AllowanceReview: Sendable {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         let reverting: [Offer] = offers.listing(.revert)
         if !reverting.isEmpty, decoded.hasChanges, !isRenewal, own.isReversal,
+            !own.outlivesEnd(isTotalLimited: offers.contains { $0.entry.allowance.upTo?.dailyTotal != nil }),
             reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })
         {
             review(.revert, decoded.differences, reverting, bounds)
@@ -124,7 +125,9 @@ struct AllowanceReview: Sendable {
         let results: [AllowanceBounds.Excess] = choices.map { bounds.excess(of: action, fields, over: $0) }
         let ceilings: [Ceilings] = zip(choices, results).filter { $1.reasons.isEmpty }.flatMap(\.0)
             .compactMap(\.entry.allowance.upTo)
-        if [.scale, .create].contains(action), ceilings.contains(where: { $0.hourly != nil || $0.gpus != nil }) {
+        if [.scale, .create].contains(action),
+            ceilings.contains(where: { $0.hourly != nil || $0.gpus != nil || $0.dailyTotal != nil })
+        {
             hasCeiling = true
         }
         if !results.contains(where: \.reasons.isEmpty) { exceeded.insert(action) }

@@ -24,6 +24,15 @@ struct OwnChanges {
         return isCreation || own.contains { $0.name == key(of: decoded.differences) }
     }
 
+    /// Whether the change starts GPUs after their lease, or resumes a Job, whose deadline then starts again.
+    func outlivesEnd(isTotalLimited: Bool) -> Bool {
+        guard isTotalLimited, decoded.workload?.addsGPUs == true, change.state.lease?.start != .continued else {
+            return false
+        }
+        return decoded.workload?.duration != nil
+            || context.commitments.leases.contains { $0.hasTarget(of: change, in: request.namespace) }
+    }
+
     /// Whether the requester created the target.
     var isCreation: Bool {
         steps(of: .revert).contains { step in
@@ -76,5 +85,5 @@ extension History.Step {
 }
 
 extension FieldDifference {
-    fileprivate var stopsOrShrinks: Bool { FieldChange(path: path, from: from, to: to).stopsOrShrinks }
+    var stopsOrShrinks: Bool { FieldChange(path: path, from: from, to: to).stopsOrShrinks }
 }

@@ -49,7 +49,7 @@ enum UnderstoodFields {
     // MARK: Labels and annotations
 
     /// A key with a domain belongs to some controller or webhook, which can do anything because of it.
-    private static func isPlain(_ key: String) -> Bool {
+    static func isPlain(_ key: String) -> Bool {
         let ofControllers: Set<String> = [
             "pod-template-hash", "controller-revision-hash", "controller-uid", "job-name",
         ]
@@ -80,7 +80,7 @@ enum UnderstoodFields {
     }
 
     /// What `kubectl create job --from=cronjob/NAME` adds.
-    private static func isStartOfCronJob(_ field: FieldDifference, _ change: DecodedChange) -> Bool {
+    static func isStartOfCronJob(_ field: FieldDifference, _ change: DecodedChange) -> Bool {
         guard change.change.kind == .job else { return false }
         let owners = (change.change.direct?.otherFields ?? []).filter {
             $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/kind")
@@ -122,7 +122,7 @@ enum UnderstoodFields {
         HarmlessJobs.probes,
     ].map { $0.below("containers/*", "initContainers/*") }
 
-    private static let creatable: [TargetKind: [HarmlessField]] = [
+    static let creatable: [TargetKind: [HarmlessField]] = [
         .deployment: [rollout, HarmlessField("replicas paused selector/**")],
         .daemonSet: [rollout, HarmlessField("selector/**")],
         .statefulSet: [

@@ -17,6 +17,8 @@ struct CostEstimate: Sendable {
     private var scheduled: ScheduledCost = ScheduledCost()
     /// The same for workloads with a lease, and for a grant.
     private var leased: (hourly: Int128, total: ExactAmount) = (0, .zero)
+    /// What the autoscaled nodes of all these can cost after the end.
+    private var overrun: Money = .zero
     /// The first workload whose cost rises, and that nothing ends.
     private(set) var endless: String?
     private var assumption: String?
@@ -46,6 +48,7 @@ struct CostEstimate: Sendable {
         }
         let hasIncrease = changes.contains { $0.workload?.raises == true || Self.delta(of: $0, at: prices) > 0 }
         for workload in changes.compactMap(\.workload) { add(workload, isSum: isSum, besideIncrease: hasIncrease) }
+        enforcedTotal = (jobs.total + leased.total).money + overrun
         for grant in changes.compactMap(\.grant) { add(grant) }
         for change in changes {
             guard case .pool(let before, let after) = change.content else { continue }
@@ -86,8 +89,11 @@ struct CostEstimate: Sendable {
         if workload.raises, after > before, workload.duration == nil, workload.lease == nil {
             endless = endless ?? workload.title
         }
-        if let lease = workload.lease, workload.raises, workload.duration.map({ $0 > lease.length }) ?? true {
-            let total = ExactAmount(rate: max(0, after - before), seconds: lease.length.milliseconds / 1_000)
+        if workload.raises, workload.duration != nil || workload.lease != nil, let nodes = sizes.after.nodes {
+            overrun = overrun + nodes.overrun(at: Money(clamping: max(0, after - before)))
+        }
+        if let lease = workload.lease, workload.raises, workload.duration.map({ $0 > lease.shownLength }) ?? true {
+            let total = ExactAmount(rate: max(0, after - before), seconds: lease.shownLength.milliseconds / 1_000)
             leased.hourly += after - before
             leased.total += lease.mostTotal.map { min(total, ExactAmount(Balance($0))) } ?? total
         } else if let duration = workload.duration, workload.raises {
@@ -106,6 +112,7 @@ struct CostEstimate: Sendable {
         guard grant.terms.gpus > 0 else { return }
         hasCosts = true
         assumption = assumption ?? grant.assumption
+        overrun = overrun + grant.overrun
         millionthsAfter += Int128(grant.hourly.millionths)
         leased.hourly += Int128(grant.hourly.millionths)
         leased.total += ExactAmount(Balance(grant.terms.budget ?? .zero))
@@ -155,6 +162,8 @@ struct CostEstimate: Sendable {
     var hourlyBefore: Money { Money(millionths: Int64(clamping: millionthsBefore)) }
     var hourlyAfter: Money { Money(millionths: Int64(clamping: millionthsAfter)) }
     var hourlyDelta: Money { hourlyAfter - hourlyBefore + earlier }
+    /// The most that its workloads cost which a lease or a deadline ends.
+    var enforcedTotal: Money = .zero
     var hourlyOfJobs: Money { Money(clamping: jobs.hourly) }
     var isKnown: Bool { problems.isEmpty && unproven.isEmpty && uncountable.isEmpty }
 
@@ -211,6 +220,7 @@ struct CostEstimate: Sendable {
         cost.hourlyOverlap = removal.overlap > 0 ? Money(clamping: removal.overlap) : nil
         cost.worstCase = worstCase(over: window)
         if endless != nil, removal.unlimited == nil { cost.unnoticed = self.cost(over: window) }
+        cost.overrun = overrun > .zero && cost.worstCase != nil ? overrun : nil
         scheduled.setMonths(of: &cost)
         var notes = [removal.note ?? assumption].compactMap(\.self) + (remarks + scheduled.remarks).prefix(3)
         if let peak = peak(within: window) {

@@ -29,6 +29,8 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var grant: RequestedGrant?
     /// Why the request's grant does not cover the change; nil if it does, or there is none.
     private(set) var outsideOfGrant: String?
+    /// What a person has to accept before the change joins that grant.
+    private(set) var grantGaps: [GrantedFields.Gap] = []
     /// The pods that the requester has recently added to other workloads without approval.
     var earlierPods: Int = 0
     /// For a pool that is mixed before or after the change.
@@ -125,12 +127,12 @@ final class DecodedChange: @unchecked Sendable {
     }
 
     /// Instead of the allowances of policies, for a write under a grant.
-    func apply(_ grant: ActiveGrant, in context: GateContext) {
-        outsideOfGrant =
-            GrantReview(decoded: self, effects: found, grant: grant, policies: context.policies, now: context.now)
-            .reasonAgainst
-        guard outsideOfGrant == nil else { return apply(AllowanceReview()) }
-        (allowances, unlisted) = (.granted, [])
+    func apply(_ grant: ActiveGrant, in namespace: String, _ context: GateContext) {
+        let review = GrantReview(decoded: self, effects: found, grant: grant, namespace: namespace, context: context)
+        outsideOfGrant = review.reasonAgainst
+        grantGaps = outsideOfGrant == nil ? review.gaps : []
+        if outsideOfGrant == nil { unlisted = grantGaps.flatMap(\.paths) }
+        if outsideOfGrant == nil, grantGaps.isEmpty { allowances = .granted } else { apply(AllowanceReview()) }
     }
 
     var sum: StepSum? { sums.first }

@@ -5,7 +5,7 @@ import Synchronization
 /// A request in its context, with the values that several rules need. The verdict, the explanation and the record of an
 /// admission share one. Outside of this module, only `Snapshot.evaluate` creates it.
 package final class GateInput: Sendable {
-    /// The request as it was made, without its planned leases.
+    /// The request as it was made, without its planned leases and the grant that the gate has chosen.
     package let asked: ChangeRequest
     let request: ChangeRequest
     let context: GateContext
@@ -26,8 +26,8 @@ package final class GateInput: Sendable {
     private let knownEnforced: Mutex<GateInput?> = Mutex(nil)
 
     /// - Parameter hasTotals: false if no total is checked, which saves adding up all workloads.
-    init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true) {
-        asked = request
+    init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true, asked: ChangeRequest? = nil) {
+        self.asked = asked ?? request
         let request: ChangeRequest = request.withLeases(in: context)
         self.request = request
         self.context = context
@@ -47,10 +47,12 @@ package final class GateInput: Sendable {
                 of: changes.map(Self.summed), isLease: isLease, isSum: true, prices: context.prices, at: context.now)
             : estimate
         summed.earlier = requesterSum?.hourly ?? .zero
+        // The totals of earlier steps have their own sum.
+        summed.enforcedTotal = estimate.enforcedTotal
         summedEstimate = summed
         for change in changes where change.grant == nil {
-            if let grant = request.grant {
-                change.apply(grant, in: context)
+            if let grant = request.grant, change.change.state.isGranted || asked == nil {
+                change.apply(grant, in: request.namespace, context)
             } else {
                 change.apply(AllowanceReview(change, of: request, costing: summed, in: context))
             }

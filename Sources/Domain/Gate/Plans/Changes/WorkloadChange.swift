@@ -25,7 +25,7 @@ final class WorkloadChange: Sendable {
     /// Whether the workload may need more GPUs outside pools, more expensive GPUs, or more time. Only such changes need
     /// a price.
     let raises: Bool
-    /// Whether it can need more on some machines. Unlike `raises`, this does not depend on the nodes of the cluster.
+    /// Whether it can need more on some machines. Unlike `raises`, this does not depend on prices.
     let mayGrow: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
@@ -73,10 +73,14 @@ final class WorkloadChange: Sendable {
         let lease: PlannedLease? = change.state.lease
         let changes: [TargetChange] = changes.map { lease?.judged($0) ?? $0 }
         var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
-        let mayGrow = Self.mayGrow(from: old, to: new, changes)
+        func hourly(_ shape: WorkloadShape?) -> Money {
+            WorkloadSize(of: shape, in: request.namespace, pools, prices: context.prices).hourly
+        }
+        // Only the cluster tells whether pods without a device launch GPU nodes.
+        let mayGrow = Self.mayGrow(from: old, to: new, changes) || (new?.mayCost == false && hourly(new) > hourly(old))
         self.mayGrow = mayGrow
         isRestored = !mayGrow && change.state.owner != nil && old != new
-        isOrphaning = change.direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true
+        isOrphaning = change.isOrphaning
         if isRestored || isOrphaning { new = old }
         // No limit holds waiting work in full, so leaving its queue adds all of it.
         isLeavingQueue = old.map { $0.isWaiting && new?.leavesQueue(of: $0) == true } ?? false
@@ -86,10 +90,12 @@ final class WorkloadChange: Sendable {
         let paid: Money? = isMoved && mayGrow ? present?.whole.hourly : nil
         func sizes(_ bound: WorkloadShape.Bound) -> Sizes {
             let pool = change.pool.map { ObjectKey(namespace: request.namespace, name: $0) }
+            let before = WorkloadSize(of: old, bound, in: request.namespace, on: pool, pools, prices: context.prices)
+            let after = WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices)
+            // A workload that pays less than whole nodes shares them with other pods.
+            let hasNeighbors: Bool = present.map { $0.hasPods && $0.whole.hourly < before.hourly } ?? false
             return Sizes(
-                before: WorkloadSize(of: old, bound, in: request.namespace, on: pool, pools, prices: context.prices)
-                    .costing(atMost: paid),
-                after: WorkloadSize(of: new, bound, in: request.namespace, on: pool, pools, prices: context.prices))
+                before: before.costing(atMost: paid), after: hasNeighbors ? after.onNewNodes(after: before) : after)
         }
         let (least, most) = (sizes(.least), sizes(.most))
         shortage =
@@ -173,6 +179,9 @@ final class WorkloadChange: Sendable {
     }
 
     var title: String { "\(change.kind.name) \(change.target)" }
+
+    /// Unlike `raises`, this includes the GPUs that a pool pays for.
+    var addsGPUs: Bool { raises || (mayGrow && most.after.gpus > most.before.gpus) }
 
     /// Why the cost of an increase is not known.
     var problem: String? {

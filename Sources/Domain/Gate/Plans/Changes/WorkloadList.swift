@@ -5,16 +5,17 @@ import KubeCore
 /// The workloads that agents have scaled up, and the recent increases and operations, as listed in their ledger. This
 /// is a pure value type. See `docs/decisions/0023`.
 public struct WorkloadList: Sendable, Hashable {
-    public private(set) var entries: [CountedWorkload]
+    public internal(set) var entries: [CountedWorkload]
     package private(set) var increases: [RecentIncrease] = []
     package private(set) var operations: [RecentOperation] = []
     package var leases: [WorkloadLease] = []
+    package private(set) var grants: [GrantPeriod] = []
 
     public init(_ entries: [CountedWorkload]) { self.entries = entries }
 
     package init(_ ledger: SpendLedgerStatus) {
         (entries, increases, operations) = (ledger.workloads, ledger.increases, ledger.operations)
-        leases = ledger.leases
+        (leases, grants) = (ledger.leases, ledger.grants)
     }
 
     package init(_ commitments: Commitments) {
@@ -63,7 +64,8 @@ public struct WorkloadList: Sendable, Hashable {
             || request.changes.contains {
                 $0.kind == .gpuNodePool
                     ? policies.mayReadCost
-                    : [.node, .horizontalPodAutoscaler].contains($0.kind) || policies.workloadKinds.mayRunPods($0.kind)
+                    : [.node, .horizontalPodAutoscaler, .grant, .claim].contains($0.kind)
+                        || policies.workloadKinds.mayRunPods($0.kind)
             }
     }
 
@@ -81,18 +83,28 @@ public struct WorkloadList: Sendable, Hashable {
     /// - Parameter jobs: the names of the Jobs, by their changes.
     @discardableResult
     package mutating func admit(_ input: GateInput, isApproved: Bool, jobs: [String: String]) -> Hold {
+        guard Self.mayRecord(input.request, under: input.context.policies) else { return Hold() }
+        var hold: Hold = count(input, isApproved: isApproved, jobs: jobs)
+        grants.admit(input, isApproved: isApproved)
+        // The lease of an approved write starts when its requester makes it.
+        guard input.request.isWriteWithoutTask || input.request.changes.allSatisfy({ $0.direct == nil }) else {
+            return hold
+        }
+        hold.entries += admitLeases(input, names: jobs)
+        return hold
+    }
+
+    private mutating func count(_ input: GateInput, isApproved: Bool, jobs: [String: String]) -> Hold {
         let request: ChangeRequest = input.request
         let context: GateContext = input.context
         var hold = Hold()
-        guard Self.mayRecord(request, under: context.policies) else { return hold }
-        // The lease of an approved write starts when its requester makes it.
-        let startsLeases: Bool = request.isWriteWithoutTask || request.changes.allSatisfy { $0.direct == nil }
-        // This changes entries, so it must follow `replace`, which finds them by their content.
-        defer { if startsLeases { admitLeases(input, names: jobs) } }
         let isAudited = context.policies.audits(request)
         // A grant has its own limits. Its writes neither add to the requester's sums, nor reset them as an approval does.
         if request.grant == nil {
             hold.increases = increases.history.recordIncreases(of: input, isApproved: isApproved, jobs: jobs)
+            if !isApproved { hold.increases += increases.history.recordTotal(of: input) }
+        }
+        if input.asked.grant == nil {
             // Rate limits are also counted in Audit mode, so that the verdicts match those of the enforced policy.
             let judged = isAudited ? input.enforcingAll : input
             hold.operations = judged.changes.flatMap { $0.allowances.records }
@@ -104,6 +116,9 @@ public struct WorkloadList: Sendable, Hashable {
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed
         for workload in changed where workload.isOrphaning { passOn(workload.counted, in: context) }
+        for workload in changed where request.agent != nil && !workload.grows {
+            noteLowering(of: workload, in: request.namespace)
+        }
         // A Job uses capacity on its pool even if it adds no cost.
         guard changed.contains(where: \.grows) else { return hold }
         let now = context.now.withoutFraction
@@ -120,6 +135,7 @@ public struct WorkloadList: Sendable, Hashable {
             entry.from = now
             entry.uid = workload.change.targetUID ?? workload.change.state.newUID
             entry.raise(workload, by: request, isApproved: isApproved || request.grant != nil, at: now)
+            entry.note(ownReplicas: workload.ownReplicas, after: workload.change)
             entry.ending = workload.ending(context.policies.workloadKinds, at: now)
             if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime, under: request.grant) }
             // If two writes race for one object, either can win, so the larger size is reserved.
@@ -133,56 +149,6 @@ public struct WorkloadList: Sendable, Hashable {
             hold.entries.append((workload.counted, entry))
         }
         return hold
-    }
-
-    /// Records only the leases, for a write that passes as a step of its admitted task.
-    package mutating func admitLeases(_ input: GateInput, names: [String: String]) {
-        leases.admit(input, names: names)
-        for change in input.request.changes where change.through == nil && change.operation != .delete {
-            for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
-                entries[index].ending?.note(change.after, at: input.context.now)
-                // The agent has taken its replicas back itself, so later ones are somebody else's.
-                if let ending = entries[index].ending, ending.isCreated != true,
-                    ending.remainder(for: change.after) == nil
-                {
-                    (entries[index].ending, entries[index].isReleased) = (nil, true)
-                }
-            }
-        }
-    }
-
-    /// Notes that an agent has changed the field managers of a workload, so that they do not look like a takeover.
-    package mutating func noteManagers(
-        of id: WorkloadID, in namespace: String, spec: JSONValue?, isDisguise: Bool, at now: Timestamp
-    ) {
-        func noted(_ ending: WorkloadEnding) -> WorkloadEnding {
-            var ending: WorkloadEnding = ending
-            ending.note(spec, at: now)
-            if isDisguise { ending.isDisguised = true }
-            return ending
-        }
-        for index in leases.indices where leases[index].namespace == namespace && leases[index].id == id {
-            leases[index].ending = noted(leases[index].ending)
-        }
-        for index in entries.indices where entries[index].namespace == namespace && entries[index].id == id {
-            entries[index].ending = entries[index].ending.map(noted)
-        }
-    }
-
-    /// Keeps an exhausted budget or a halt from ending a workload a second time, or after a takeover.
-    package mutating func forgetEnding(of lease: WorkloadLease) {
-        for index in entries.indices
-        where lease.isOn(entries[index]) && (lease.isForeign == true || lease.takesAllBack(of: entries[index])) {
-            (entries[index].ending, entries[index].isReleased) = (nil, true)
-        }
-    }
-
-    /// Whether an admission has created the object that now has the name of a leased one.
-    package func hasAdmitted(_ uid: String, inPlaceOf lease: WorkloadLease) -> Bool {
-        leases.contains { $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid }
-            || entries.contains {
-                $0.endedAt == nil && $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid
-            }
     }
 
     /// Makes the payer of a workload pay for its dependents, which are about to lose their owner.
@@ -311,20 +277,6 @@ public struct WorkloadList: Sendable, Hashable {
 }
 
 extension WorkloadChange {
-    /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
-    fileprivate func ending(_ kinds: WorkloadKinds, at now: Timestamp) -> WorkloadEnding? {
-        // An ending does not pass to another object with the same name.
-        var earlier: WorkloadEnding? = counted?.uid ?? change.targetUID == change.targetUID ? counted?.ending : nil
-        earlier?.note(change.after, at: now)
-        let added: WorkloadEnding?
-        do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch {
-            return earlier?.isCreated == true ? earlier : nil
-        }
-        guard var both = earlier.flatMap({ added?.following($0) }) ?? added else { return earlier }
-        if both.patch != earlier?.patch { both.note(change.after, at: now, isFirst: true) }
-        return both
-    }
-
     /// Whether it needs more outside of pools, or more room on a pool that its pods are not bound to.
     fileprivate var grows: Bool { raises || (most.after.isUnbound && most.after.gpusOnPool > most.before.gpusOnPool) }
 }

@@ -8,6 +8,8 @@ struct WorkloadSurvey: Sendable {
     /// The workloads that the request leaves as they are, by namespace.
     private var others: [String: [WorkloadShare]] = [:]
     private(set) var pools: PoolRoom
+    /// See `GateContext.grantRates`.
+    private(set) var grantRates: [GrantSums.Side: [ObjectKey: Money]] = [:]
     /// The grant that the request asks for.
     private(set) var grant: RequestedGrant?
     /// Those of the request's namespace, which may be newer than those of the commitments.
@@ -20,6 +22,8 @@ struct WorkloadSurvey: Sendable {
         grant = request.changes.first { $0.kind == .grant }.map { RequestedGrant($0, of: request, pools, in: context) }
         let groups = Self.groups(in: request, context.policies.workloadKinds)
         guard !groups.isEmpty || hasTotals && context.policies.limitsPods else { return }
+        setGrantRates(context)
+        defer { if let grant = request.grant { grantRates[.after] = context.grantRates(with: changed, under: grant) } }
         var listed = context.commitments.workloads.filter {
             $0.endedAt == nil && ($0.isObserved != true || $0.namespace == request.namespace)
         }
@@ -33,14 +37,14 @@ struct WorkloadSurvey: Sendable {
         let trees = context.allOwnerTrees
         let present = add(listed, besides: targets, in: request.namespace, of: trees, context)
         guard !groups.isEmpty else { return }
-        let context = context.withHoldings(in: trees, of: targets.compactMap(\.self), in: request.namespace)
+        let held: GateContext = context.withHoldings(in: trees, of: targets.compactMap(\.self), in: request.namespace)
         for change in request.changes where change.kind == .gpuNodePool {
             pools.assume(DecodedChange(change).pool, for: ObjectKey(namespace: request.namespace, name: change.target))
         }
         for (index, places) in groups.enumerated() {
             let change = WorkloadChange(
                 places.map { request.changes[$0] }, counted: counted[index], present: present[index], of: request,
-                pools, in: context)
+                pools, in: held)
             pools.take(change.most.after)
             changes[places[0]] = change
         }
@@ -52,8 +56,14 @@ struct WorkloadSurvey: Sendable {
         let trees = context.ownerTrees {
             policy.countsPods(in: $0, labels: context.commitments.namespaceLabels[$0], context.policies.workloadKinds)
         }
+        setGrantRates(context)
         let reserved = context.commitments.workloads.filter { $0.endedAt == nil && $0.isObserved != true }
         _ = add(reserved, besides: [], in: "", of: trees, context)
+    }
+
+    private mutating func setGrantRates(_ context: GateContext) {
+        let rates: [ObjectKey: Money] = context.grantRates()
+        grantRates = [.before: rates, .after: rates]
     }
 
     /// In the order of the request.

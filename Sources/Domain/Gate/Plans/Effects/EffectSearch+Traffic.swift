@@ -51,7 +51,26 @@ extension EffectSearch {
 
     /// The labels of pods decide which traffic they get and may send.
     mutating func searchSelectors() {
-        guard let (old, new) = podLabels, old != new else { return }
+        guard TargetKind.ofOperators.contains(change.kind) else {
+            if let (old, new) = podLabels { searchSelectors(from: old, to: new) }
+            return
+        }
+        let earlier: [[String: String]] = Self.templateLabels(in: change.before)
+        for (index, labels) in Self.templateLabels(in: change.after).enumerated() {
+            searchSelectors(from: earlier.dropFirst(index).first ?? [:], to: labels)
+        }
+    }
+
+    /// Each operator has its own places for pod templates.
+    private static func templateLabels(in value: JSONValue?) -> [[String: String]] {
+        guard let value else { return [] }
+        if value[path: "spec", "containers"] != nil { return [value[path: "metadata", "labels"].texts] }
+        return (value.arrayValue ?? value.objectValue?.sorted { $0.key < $1.key }.map(\.value) ?? []).flatMap(
+            templateLabels)
+    }
+
+    private mutating func searchSelectors(from old: [String: String], to new: [String: String]) {
+        guard old != new else { return }
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
             func selects(_ labels: [String: String]) -> Bool { selector.allSatisfy { labels[$0.key] == $0.value } }

@@ -41,7 +41,9 @@ struct EffectSearch {
 
     private mutating func searchExisting() {
         searchClaims()
-        guard change.through == nil else { return }
+        guard change.through == nil, !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else {
+            return
+        }
         switch change.kind {
         case .configMap: searchConfigMap()
         case .service: searchService()

@@ -1,5 +1,6 @@
 import Findings
 import InterlockAPI
+import KubeCore
 
 extension GateInput {
     /// Why the grant of the request does not cover it, so that the policies alone judge it; nil if it does.
@@ -8,48 +9,120 @@ extension GateInput {
     /// What the workload of the request needs under a grant; nil if that has no limit.
     package var leasedSize: LeasedSize? { changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) } }
 
+    /// What an approver has to accept before the request joins its grant, in words; nil if nothing.
+    package var unacceptedByGrant: String? {
+        let values: [String] = changes.flatMap { change in
+            change.grantGaps.compactMap { $0.value ?? FieldTopic.list(paths: $0.paths, of: change.change.kind) }
+        }
+        return values.isEmpty ? nil : GrantedFields.inWords(values)
+    }
+
+    /// Why a step that was admitted under a grant would now run outside of it; nil if it would not.
+    var lostGrant: String? {
+        guard case .named(let task) = asked.grantChoice else { return nil }
+        // A task records its leases at its admission, and they are gone if the grant has ended in between.
+        let lacksLease: Bool =
+            changes.contains { $0.change.direct == nil && $0.change.before == nil && $0.change.state.lease != nil }
+            && !context.commitments.leases.contains {
+                $0.writer == asked.taskName && $0.grant == request.grant?.status.id && $0.endedAt == nil
+            }
+        return request.grant == nil || lacksLease ? "grant \(task) no longer covers it" : nil
+    }
+
+    package var fitsIntoGrant: Bool { grantFindings.isEmpty }
+
     /// Why the request's grant denies it. An approval cannot help, because the grant is all that was agreed.
     var grantFindings: [Finding] {
         guard let grant = request.grant else { return workloads.grant?.findings ?? [] }
         if let reason = reasonAgainstGrant { return [.grantNotApplicable(cause: reason)] }
-        let (status, kinds) = (grant.status, context.policies.workloadKinds)
+        // The leases of a task hold its room from its admission on.
+        if request.isAdmitted, request.changes.allSatisfy({ $0.direct == nil }) { return [] }
+        let status: GrantStatus = grant.status
+        // An edited task is admitted again with the Jobs that it has.
+        let others: [WorkloadLease] = context.commitments.leases.filter {
+            $0.writer == nil || $0.writer != asked.taskName || ($0.kind != .job && $0.from != nil)
+        }
+        var room = GrantRoom(of: status, in: request.namespace, others, context)
         return changes.filter { $0.change.state.isGranted && $0.change.state.lease != nil }.flatMap {
             change -> [Finding] in
-            guard let size = LeasedSize(of: change, kinds) else { return [] }
-            let running: [WorkloadLease] = context.commitments.leases.filter {
-                $0.grant == status.id && $0.endedAt == nil
-            }
-            let own: LeasedSize =
-                running.first { $0.isAbout(change.change, in: request.namespace) }?.size ?? LeasedSize()
-            let isSpent: Bool = status.isSpent(at: context.now) || status.left(at: context.now) == .zero
-            if size.gpus > own.gpus, isSpent, let budget = status.terms.budget, status.terms.gpus > 0 {
+            guard let size = LeasedSize(of: change, context.policies.workloadKinds) else { return [] }
+            if change.workload?.addsGPUs == true, status.left(at: context.now) == .zero,
+                let budget = status.terms.budget
+            {
                 return [
                     .grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)
                 ]
             }
-            let cpus: Int = status.terms.mostCPUs
-            let ceilings: [(String, KeyPath<LeasedSize, Int>, limit: Int, unit: Int)] = [
-                ("GPUs", \.gpus, status.terms.gpus, 1), ("CPUs", \.milliCPUs, cpus, 1_000),
-                ("GiB of memory", \.memoryMiB, cpus * Grant.memoryGiBPerCPU, 1_024),
-                ("pods", \.pods, Grant.maximumPods, 1),
-            ]
-            return ceilings.compactMap { name, amount, limit, unit in
-                let added: Int = size[keyPath: amount] - own[keyPath: amount]
-                let sum: Int = running.reduce(added) { $0 + ($1.size?[keyPath: amount] ?? 0) }
-                guard added > 0, sum > limit * unit else { return nil }
-                return .grantCeilingExceeded(
-                    grant: grant.task, resource: name, found: (sum + unit - 1) / unit, limit: limit)
+            return room.take(size, for: change).map {
+                .grantCeilingExceeded(grant: grant.task, resource: $0.resource, found: $0.found, limit: $0.limit)
             }
         }
     }
+
+    /// The grant beside which a change adds GPUs. A grant bounds its agent for its whole time, so that needs a person.
+    func grant(leftBy change: DecodedChange) -> GrantPeriod? {
+        guard request.grant == nil, !context.commitments.grantPeriods.isEmpty else { return nil }
+        let growsPool: Bool = pools.contains { $0.change === change && $0.increase(of: .count(.gpus)) > 0 }
+        guard growsPool || change.workload?.addsGPUs == true else { return nil }
+        return context.commitments.grantPeriods.filter {
+            $0.namespace == request.namespace && $0.gpus > 0 && $0.until > context.now
+                && ($0.user == request.requester || $0.agent == request.agent?.name)
+        }.max { $0.until < $1.until }
+    }
+
+    /// For the end of the sentence about a change; empty if no grant or lease has a bearing on it.
+    func grantRemark(on decoded: DecodedChange) -> String {
+        let change: TargetChange = decoded.change
+        if let grant = request.grant, change.state.isGranted, change.through == nil {
+            let values: [String] = decoded.acceptedValues
+            return (change.state.lease == nil ? "" : "; it counts toward grant \(grant.task) and ends with it")
+                + (values.isEmpty
+                    ? "" : "; from now on, grant \(grant.task) also covers \(GrantedFields.inWords(values))")
+        }
+        if let heir = context.leases(inheritedThrough: change, in: request.namespace).first {
+            return "; the GPU pods keep running, and still end with their \(heir.grant == nil ? "lease" : "grant")"
+        }
+        guard let period = grant(leftBy: decoded) else { return "" }
+        let isLeased: Bool = context.commitments.leases.contains {
+            $0.grant != nil && $0.isAbout(change, in: request.namespace)
+        }
+        return isLeased
+            ? "; this can exceed the GPUs of its grant"
+            : "; this leaves grant \(period.task), which neither counts nor ends it"
+    }
 }
 
-extension LeasedSize {
-    func atLeast(_ other: LeasedSize?) -> LeasedSize {
-        var size = self
-        for amount in [\LeasedSize.gpus, \.milliCPUs, \.memoryMiB, \.pods] {
-            size[keyPath: amount] = max(self[keyPath: amount], other?[keyPath: amount] ?? 0)
+extension DecodedChange {
+    /// What its grant covers once a person has approved the change.
+    var acceptedValues: [String] {
+        grantGaps.compactMap(\.value)
+            + (change.kind == .claim && !grantGaps.isEmpty ? [GrantedFields.Access.volume.value(change.target)] : [])
+    }
+}
+
+extension [GrantPeriod] {
+    /// Records an admitted grant, or the values that an approver has accepted for one.
+    mutating func admit(_ input: GateInput, isApproved: Bool) {
+        let request: ChangeRequest = input.request
+        removeAll { $0.until <= input.context.now }
+        let place: Int? = firstIndex { $0.namespace == request.namespace && $0.task == request.taskName }
+        var period: GrantPeriod
+        if let grant = input.workloads.grant {
+            period = place.flatMap { self[$0].taskUID == request.uid ? self[$0] : nil } ?? GrantPeriod()
+            (period.namespace, period.task, period.taskUID) = (request.namespace, grant.reserve.task, request.uid)
+            (period.user, period.agent) = (request.requester ?? "", grant.reserve.agent)
+            // A request without GPUs must not be a way to lift an earlier revocation.
+            if grant.terms.gpus == 0, let place, self[place].gpus > 0 { return self[place].accepted = period.accepted }
+            (period.gpus, period.until) = (grant.terms.gpus, grant.reserve.until.withoutFraction)
+        } else if let grant = request.grant, isApproved {
+            period =
+                place.map { self[$0] }
+                ?? GrantPeriod(of: grant.status, in: ObjectKey(namespace: request.namespace, name: grant.task))
+            period.accepted = (period.accepted + input.changes.flatMap(\.acceptedValues)).withoutRepetition.suffix(
+                Grant.maximumAccepted)
+        } else {
+            return
         }
-        return size
+        if let place { self[place] = period } else { append(period) }
     }
 }

@@ -13,6 +13,10 @@ package struct GrantMeter: Sendable {
     package private(set) var status: GrantStatus
     /// The workloads that still have pods with GPUs; nil if that is unknown.
     private var running: Set<WorkloadID>?
+    /// What the nodes that they have left can still cost.
+    private var emptyNodes: [WorkloadID: Money] = [:]
+    /// What the agent's workloads that it does not end pay per hour for accelerator nodes.
+    private var keptNodes: [WorkloadID: Money] = [:]
     /// Up to now, without assumptions.
     private var measured: Money
 
@@ -24,44 +28,63 @@ package struct GrantMeter: Sendable {
         status = earlier
         measured = earlier.spent
         let now: Timestamp = context.now.withoutFraction
-        status.gpus = leases.filter { $0.endedAt == nil }.reduce(0) { $0 + ($1.size?.gpus ?? 0) }
+        let room = GrantRoom(of: earlier, in: namespace, leases, context)
+        (status.gpus, status.queued) = (room.used.gpus, room.waiting.isEmpty ? nil : room.waiting.count)
         guard context.unread(forPodsIn: { $0 == namespace }).isEmpty,
             let watchedSince = context.commitments.existing.podsWatchedSince
         else { return }
+        // A creation can fail because another workload has the name, so the count waits until each new one was read.
+        let unread: [WorkloadLease] = leases.filter {
+            $0.from == nil && $0.endedAt == nil && $0.writer == nil && $0.pendingUntil ?? now > now
+        }
+        let starts: [Timestamp] = unread.compactMap(\.pendingUntil).map { $0 + (.zero - WorkloadList.writeTime) }
+        let through: Timestamp = max(earlier.through, starts.reduce(now + (.zero - Self.lag), min))
+        var (present, atStart, unsettled) = (WorkloadAmount.zero, Money.zero, Money.zero)
         var running: Set<WorkloadID> = []
-        let through: Timestamp = max(earlier.through, now + (.zero - Self.lag))
-        var (hourly, atStart, unsettled) = (Money.zero, Money.zero, Money.zero)
-        let owners = Set(leases.filter(\.isMeasured).map(\.id))
-        for (run, amount) in context.runs(apart: owners, in: namespace, since: earlier.through)
-        where owners.contains(run.owner) {
+        let owners = Set(leases.filter { $0.isMeasured && !unread.contains($0) }.map(\.id))
+        let unleased: Set<WorkloadID> = earlier.stoppedAt == nil ? [] : earlier.unleasedWorkloads.subtracting(owners)
+        let costs: PodCosts? = context.costs(apart: owners.union(unleased), in: namespace, since: earlier.through)
+        for (run, amount) in costs?.runs ?? [:] where unleased.contains(run.owner) && run.until == nil {
+            keptNodes[run.owner] = keptNodes[run.owner, default: .zero] + amount.hourly
+        }
+        for (run, amount) in costs?.runs ?? [:]
+        where owners.contains(run.owner) && (run.part == .gpus || earlier.countsNodes == true) {
             func cost(until end: Timestamp) -> Money {
                 amount.hourly.scaled(by: max(0, min(end, run.until ?? end).second - run.from.second), over: 3_600)
             }
             // The stored rate includes the pods that had started within the lag.
             if run.from <= earlier.through + Self.lag { atStart = atStart + amount.hourly }
-            if run.from <= now, run.until.map({ $0 > now }) ?? true {
-                hourly = hourly + amount.hourly
+            if run.isRunning(at: now) {
+                present += amount
             } else {
                 unsettled = unsettled + cost(until: now) - cost(until: through)
             }
-            if run.until.map({ $0 > through }) ?? true { running.insert(run.owner) }
-            guard !run.isAssumed else {
-                status.assumed = status.assumed + cost(until: through)
-                continue
+            if run.part == .emptyNode, let until = run.until, until > through {
+                emptyNodes[run.owner] =
+                    emptyNodes[run.owner, default: .zero] + cost(until: until) - cost(until: through)
+            } else if run.until.map({ $0 > through }) ?? true {
+                running.insert(run.owner)
             }
-            measured = measured + cost(until: now)
-            status.spent = status.spent + cost(until: through)
-            let title: String = "\(run.owner.kind.name) \(run.owner.name)"
-            if cost(until: through) > .zero {
-                status.costs[title] = status.costs[title, default: .zero] + cost(until: through)
+            if run.isAssumed {
+                status.assumed = status.assumed + cost(until: through)
+            } else {
+                charge(cost(until: through), to: run.owner, untilNow: cost(until: now))
             }
         }
+        for (owner, time, cost) in costs?.startups ?? [] where owners.contains(owner) && earlier.countsNodes == true {
+            charge(time <= through ? cost : .zero, to: owner, untilNow: cost)
+        }
+        // A person's autoscaler can add more than was admitted. The pods of an ended workload are about to go.
+        if status.gpus > 0 { status.gpus = max(status.gpus, Accelerators.gpus(inUnits: present.gpuUnits)) }
         // Pods that were deleted while no controller watched may have run until it did.
         let gap: Int64 = max(0, min(watchedSince, now).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
-        // The last controller knew the final seconds of pods that this one may never have seen.
+        // The last controller knew the final seconds and the empty nodes of pods that this one may never have seen.
+        unsettled = emptyNodes.values.reduce(unsettled, +)
         if watchedSince >= earlier.through + Self.lag { status.assumed = status.assumed + (earlier.unsettled ?? .zero) }
-        (status.through, status.hourly, status.unsettled) = (through, hourly, unsettled > .zero ? unsettled : nil)
+        (status.through, status.hourly, status.unsettled) = (
+            through, present.hourly, unsettled > .zero ? unsettled : nil
+        )
         self.running = running
         let active = Set(running.map { "\($0.kind.name) \($0.name)" })
         for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
@@ -70,8 +93,19 @@ package struct GrantMeter: Sendable {
         }
     }
 
+    private mutating func charge(_ cost: Money, to owner: WorkloadID, untilNow: Money) {
+        measured = measured + untilNow
+        status.spent = status.spent + cost
+        let title: String = "\(owner.kind.name) \(owner.name)"
+        if cost > .zero { status.costs[title] = status.costs[title, default: .zero] + cost }
+    }
+
     /// Whether the ledger can forget an ended lease of the grant.
     package func hasCounted(_ lease: WorkloadLease) -> Bool {
+        hasCountedPods(of: lease) && (status.endedAt != nil || emptyNodes[lease.id] == nil)
+    }
+
+    private func hasCountedPods(of lease: WorkloadLease) -> Bool {
         !lease.isMeasured
             || (lease.endedAt.map { $0 < status.through } ?? false && running?.contains(lease.id) == false)
     }
@@ -83,6 +117,14 @@ package struct GrantMeter: Sendable {
         for lease in leases where lease.isForeign == true && lease.from != nil {
             guard status.objects.removeValue(forKey: lease.uid ?? "") != nil else { continue }
             status.takenOver = (status.takenOver + [lease.title]).suffix(GrantStatus.maximumCosts)
+        }
+        // A workload that a task or an approved write has started is known only by its lease.
+        for lease in leases
+        where lease.isForeign != true && lease.from != nil && status.objects.count < GrantStatus.maximumObjects {
+            guard let uid = lease.uid,
+                status.objects.updateValue("\(lease.kind.name)/\(lease.name)", forKey: uid) == nil
+            else { continue }
+            (status.workloadCount, status.writeCount) = (status.workloadCount + 1, status.writeCount + 1)
         }
         if status.stoppedAt == nil {
             let isExhausted: Bool = status.terms.gpus > 0 && status.terms.budget.map { measured >= $0 } == true
@@ -97,9 +139,18 @@ package struct GrantMeter: Sendable {
         status.delay = late.first.map {
             "\($0.title): \($0.summary)" + (late.count > 1 ? ", and \(late.count - 1) more are late" : "")
         }
-        guard status.stoppedAt != nil, leases.allSatisfy({ $0.endedAt != nil && hasCounted($0) }) else { return }
+        guard status.stoppedAt != nil, leases.allSatisfy({ $0.endedAt != nil && hasCountedPods(of: $0) }) else {
+            return
+        }
         (status.endedAt, status.hourly, status.gpus) = (now.withoutFraction, .zero, 0)
-        (status.report, status.delay) = (status.reportText, nil)
+        // An empty node can stay for hours, and the report must not wait for it.
+        status.assumed = emptyNodes.values.reduce(status.assumed, +)
+        let kept: [String] = keptNodes.sorted { $0.value > $1.value }.prefix(3).map {
+            "\($0.kind.name) \($0.name), which it does not end, keeps an accelerator node for \($1.text) \(status.currency ?? "") per hour"
+        }
+        let parts: [String] =
+            [status.reportText] + (emptyNodes.isEmpty ? [] : ["its empty nodes have yet to leave"]) + kept
+        (status.report, status.delay) = (parts.joined(separator: "; "), nil)
     }
 
     /// An idle grant is written less often, although its time moves.
@@ -139,6 +190,15 @@ extension GrantStatus {
         }
         // The agent has known this end since the approval, so a late notice does not move it.
         return LeaseStep.Term(until: until, noticeAt: own.warning, shortestNotice: .zero, cause: "its grant ends")
+    }
+
+    fileprivate var unleasedWorkloads: Set<WorkloadID> {
+        Set(
+            unleased.compactMap { objects[$0]?.split(separator: "/") }.compactMap { parts in
+                TargetKind.grantable.first { $0.name[...] == parts.first }.map {
+                    WorkloadID($0, String(parts.last ?? ""))
+                }
+            })
     }
 
     fileprivate var mostExpensive: [(key: String, value: Money)] {

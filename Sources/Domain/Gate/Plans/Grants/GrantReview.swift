@@ -3,70 +3,132 @@ import JSON
 import KubeCore
 import Text
 
-/// Decides whether a grant covers one direct write. What it does not cover keeps the rules of the policies.
+/// Decides how one change relates to a grant: it is outside of the grant, it joins the grant once a person has accepted some of
+/// its values, or the grant covers it.
 struct GrantReview {
     let decoded: DecodedChange
     let effects: [FoundEffect]
     let grant: ActiveGrant
-    let policies: PolicySet
-    let now: Timestamp
+    let namespace: String
+    let context: GateContext
 
     private var change: TargetChange { decoded.change }
+    private var terms: Grant { grant.status.terms }
 
-    /// A sentence without a period; nil if the grant covers the write.
+    /// Why the change is outside of the grant, as a sentence without a period; nil if it is not.
     var reasonAgainst: String? {
-        guard let direct = change.direct, change.through == nil else { return "it is no direct write to a workload" }
         // An agent can still clean up after itself, unless a person has stopped it.
         let isCleanup: Bool =
             change.operation == .delete && change.state.isGranted && grant.status.endReason != .revoked
-        guard grant.status.isRunning(at: now) || isCleanup else { return grant.status.endText }
+        guard grant.status.isRunning(at: context.now) || isCleanup else { return grant.status.endText }
         guard change.state.isGranted else { return reasonAgainstAction }
         guard TargetKind.grantable.contains(change.kind) else { return "it covers no \(change.kind.name)" }
+        if change.kind == .claim, change.before != nil { return "it covers no change or deletion of a volume" }
         // A Service can lead to the pods of others.
-        if direct.verb == .connect, change.kind != .pod { return "it covers connections only to pods" }
+        if change.direct?.verb == .connect { return change.kind == .pod ? nil : "it covers connections only to pods" }
         if let harm = effects.first(where: isAgainstOthers) { return "the write \(harm.effect.text)" }
-        if change.operation == .delete {
-            // Without their owner, the pods would outlive the grant.
-            let isOrphaning: Bool = direct.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" }
-            return isOrphaning ? "the deletion leaves pods running" : nil
+        if change.operation == .delete { return change.isOrphaning ? "the deletion leaves pods running" : nil }
+        let kinds: WorkloadKinds = context.policies.workloadKinds
+        guard kinds.mayRunPods(change.kind) else { return nil }
+        if terms.gpus == 0, decoded.workload?.addsGPUs == true {
+            return "the request needs GPUs, and the grant has none"
         }
-        let (used, terms) = (GrantedFields.references(of: change), grant.status.terms)
-        let access: [(String, option: String, names: [String], listed: [String])] = [
-            ("Secret", "secret", used.secrets, terms.secrets + grant.ownSecrets),
-            ("volume", "volume", used.volumes, terms.volumes),
-            ("service account", "service-account", used.accounts, terms.serviceAccounts),
-        ]
-        for (noun, option, names, listed) in access {
-            guard let name = names.first(where: { !listed.contains($0) }) else { continue }
-            return "it does not list the \(noun) \(name.shown); request a grant with --\(option)"
-        }
-        // The whole spec counts, and not only what changes: a person may have given the workload more access since.
-        let unlisted: [String] = GrantedFields(grant: grant).unlisted(in: change, policies)
-        if let fields = FieldTopic.list(paths: unlisted, of: change.kind) {
-            return "\(decoded.title) has fields that it does not list: \(fields)"
-        }
-        guard direct.verb != .connect, policies.workloadKinds.mayRunPods(change.kind) else { return nil }
         if let problem = change.state.leaseProblem { return problem }
-        return LeasedSize(of: decoded, policies.workloadKinds) == nil
-            ? "\(decoded.title) can have any number of pods"
-                + (change.kind == .cronJob ? "; set its concurrencyPolicy to Forbid" : "") : nil
+        guard LeasedSize(of: decoded, kinds) == nil else { return nil }
+        if change.kind == .cronJob {
+            return "\(decoded.title) can have any number of pods; set its concurrencyPolicy to Forbid"
+        }
+        return "the size of \(decoded.title) has no known limit"
+            + (decoded.workload?.most.after.unknownGPUs.map { ": \($0)" } ?? "")
     }
 
-    /// The work of an own object is the agent's to lose. Its traffic, and the volumes of a workload, are not.
+    /// What nobody has accepted yet.
+    var gaps: [GrantedFields.Gap] {
+        guard change.state.isGranted, change.through == nil, change.operation != .delete, !onlyShrinks else {
+            return []
+        }
+        let later: [String] = context.commitments.grantPeriods.filter {
+            $0.namespace == namespace && $0.task == grant.task
+        }.flatMap(\.accepted)
+        let accepted: Set<String> = grant.ownAccess.union(terms.listedAccess + terms.accepted + later)
+        var found: [GrantedFields.Gap] = GrantedFields(of: decoded, effects: effects).gaps
+        if let workload = grant.workload {
+            // The cluster has added the other fields to the pod, and its code has their access anyway.
+            found.removeAll { gap in
+                !gap.paths.contains {
+                    $0.hasPrefix("/spec/ephemeralContainers") || $0.hasSuffix("Name") || $0.contains("/secret")
+                }
+            }
+            found += GrantedFields(specOf: workload).gaps
+        }
+        // It is unknown which Services and NetworkPolicies select its labels.
+        if change.direct == nil, change.before == nil, decoded.assumption != nil, !context.policies.needsLabelEffects {
+            found.append(
+                GrantedFields.Gap(value: nil, paths: decoded.differences.map(\.path).filter { $0.contains("/labels/") })
+            )
+        }
+        return (found + [overrun].compactMap(\.self)).filter { !$0.isCovered(by: accepted) }
+    }
+
+    /// Many nodes or a long grace period can cost more after the end than the approvers of the grant have read.
+    private var overrun: GrantedFields.Gap? {
+        guard let limit = grant.status.overrun, let sizes = decoded.workload?.most, sizes.after.nodes != nil else {
+            return nil
+        }
+        let own: Money = sizes.after.leasedNodes.overrun
+        let others: [WorkloadLease] = context.commitments.leases.filter {
+            $0.grant == grant.status.id && $0.endedAt == nil && $0.isHeld != true && $0.size?.pods != 0
+                && !$0.isAbout(change, in: namespace)
+        }
+        guard own > sizes.before.leasedNodes.overrun,
+            others.compactMap(\.nodes?.overrun).reduce(own, +) > limit + Money(millionths: 10_000)
+        else { return nil }
+        let paths: [String] = decoded.differences.map(\.path)
+        return GrantedFields.Gap(
+            value: "workloads whose nodes can each cost \(own.text) \(grant.status.currency ?? "") after the end",
+            paths: [paths.first { $0.hasSuffix("GracePeriodSeconds") } ?? paths.first ?? "/spec"])
+    }
+
+    /// A queue adds fields to a workload that it starts, which must not keep the agent from stopping it.
+    private var onlyShrinks: Bool {
+        change.before != nil
+            && decoded.differences.allSatisfy {
+                $0.stopsOrShrinks
+                    || ($0.path == "/spec/parallelism" && $0.to?.integerValue ?? .max < $0.from?.integerValue ?? 0)
+            }
+    }
+
+    /// The work of an own object is the agent's to lose. The volumes of a workload are not.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown
-        return !found.isOwnWork && !isOwnContent && found.effect.type != .workLost
+        return !found.isOwnWork && !isOwnContent && ![.workLost, .accessGained].contains(found.effect.type)
     }
 
     /// For the objects of others.
     private var reasonAgainstAction: String? {
-        let listed: [AllowedAction.Found] = decoded.actions.filter { grant.status.terms.actions.contains($0.action) }
+        let listed: [AllowedAction.Found] = decoded.actions.filter { terms.actions.contains($0.action) }
         let covered = Set(listed.flatMap(\.fields).map(\.path))
-        guard !listed.isEmpty,
-            change.operation == .delete || decoded.differences.allSatisfy({ covered.contains($0.path) })
-        else { return "\(decoded.title) was not created under it, or a person has taken it over" }
+        let isListed: Bool =
+            !listed.isEmpty
+            && (change.operation == .delete || decoded.differences.allSatisfy { covered.contains($0.path) })
+        guard isListed || change.through != nil else {
+            if terms.isActionsOnly == true { return "it allows only \(terms.actions.map(\.rawValue).inWords)" }
+            if change.state.annotations[InterlockKey.keep] != nil {
+                return "\(decoded.title) has the annotation \(InterlockKey.keep)"
+            }
+            if let owner = change.state.owner {
+                return "\(decoded.title) is a part of a \(owner.name.shown); change that one instead"
+            }
+            return change.before == nil
+                ? "\(decoded.title) acts on a workload that was not created under it"
+                : "\(decoded.title) was not created under it, or a person has taken it over"
+        }
         if let harm = effects.first { return "the write \(harm.effect.text)" }
-        return decoded.workload?.raises == true
-            ? "the write adds GPUs to a workload that was not created under it" : nil
+        for field in listed.filter({ $0.action == .scale }).flatMap(\.fields) {
+            let most: Int64 = max(Int64(terms.maxReplicas ?? 0), field.from?.integerValue ?? 0, 1)
+            if !(1...most).contains(field.to?.integerValue ?? 0) { return "it allows 1 to \(most) replicas" }
+        }
+        return decoded.workload?.addsGPUs == true
+            ? "the write adds GPUs to a workload that was not created under it, which a lease can limit" : nil
     }
 }

@@ -18,7 +18,9 @@ struct RequesterSum: Sendable {
     init?(of request: ChangeRequest, _ changes: [DecodedChange], in context: GateContext) {
         guard !request.isAdmitted else { return nil }
         let author = History.Step(.cost, by: request, at: context.now)
-        let own: History = context.commitments.increases.history.filter(author.hasRequester)
+        let own: History = context.commitments.increases.history.filter {
+            $0.subject == .cost && author.hasRequester(of: $0)
+        }
         guard !own.steps.isEmpty else { return nil }
         let raising = changes.filter { $0.increase(in: request, context) != nil }
         guard let window = raising.map({ StepSum.window(for: $0.change, of: request, in: context) }).max() else {

@@ -7,7 +7,9 @@ package struct AgentWork: Sendable, Hashable {
     /// For a workload without a lease, the one that would end it.
     package private(set) var lease: WorkloadLease
     package let isLeased: Bool
-    package let canEnd: Bool
+    package private(set) var canEnd: Bool
+    /// Whether it is unknown if the halted policy is about it.
+    package private(set) var isDoubtful: Bool = false
     /// Nil if they are unknown.
     private let labels: [String: String]?
 
@@ -42,19 +44,24 @@ package struct AgentWork: Sendable, Hashable {
         lease.uid ?? live.objectUID != live.objectUID || ![nil, .raised].contains(lease.ending.takeover(of: live))
     }
 
-    /// Whether a policy may match it. Groups and risk classes are not recorded, so they exclude nothing.
-    package func mayMatch(_ match: PolicyMatch, namespaceLabels: [String: String]?) -> Bool {
-        guard match.namespaceAnswer(lease.namespace, labels: namespaceLabels) != .no else { return false }
-        var match: PolicyMatch = match
+    /// Nil if a policy does not match it. Groups and risk classes are not recorded, and a doubt must not end anything.
+    package func matched(by whole: PolicyMatch, namespaceLabels: [String: String]?) -> AgentWork? {
+        var match: PolicyMatch = whole
         match.agents?.riskClasses = []
         if lease.agent == nil { match.agents = nil }
         if labels == nil { match.objectSelector = nil }
         let request = ChangeRequest(
             uid: "", namespace: lease.namespace, namespaceLabels: namespaceLabels, requester: lease.user,
             agent: RequestingAgent(name: lease.agent ?? "", riskClass: .autonomous, isEnabled: true), changes: [])
-        return match.answer(for: request) != .no
-            && match.covers(
+        let answer: MatchAnswer = match.answer(for: request)
+        guard answer != .no,
+            match.covers(
                 lease.kind, labels: labels ?? [:], namespace: lease.namespace, namespaceLabels: namespaceLabels)
+        else { return nil }
+        var work: AgentWork = self
+        work.isDoubtful = answer != .surely || match != whole
+        work.canEnd = canEnd && !work.isDoubtful
+        return work
     }
 }
 

@@ -39,6 +39,8 @@ package struct LeaseReading: Sendable {
 /// What the workloads of one namespace cost now, by the meter of the ledgers.
 package struct LeaseCosts: Sendable {
     private var amounts: [WorkloadID: WorkloadAmount] = [:]
+    /// As admitted.
+    private(set) var estimates: [WorkloadID: Money] = [:]
     let currency: String?
 
     /// Nil while its pods or their nodes are unread.
@@ -46,8 +48,12 @@ package struct LeaseCosts: Sendable {
         let context: GateContext = snapshot.context
         guard context.unread(forPodsIn: { $0 == namespace }).isEmpty else { return nil }
         currency = context.prices.currency
-        for (run, amount) in context.runs(apart: Set(leases.map(\.id)), in: namespace, since: context.now)
-        where run.isRunning(at: context.now) {
+        for entry in context.commitments.workloads
+        where entry.namespace == namespace && entry.endedAt == nil && entry.hourly > .zero {
+            estimates[entry.id] = entry.hourly
+        }
+        for (run, amount) in context.costs(apart: Set(leases.map(\.id)), in: namespace, since: context.now)?.runs ?? [:]
+        where run.isRunning(at: context.now) && run.part != .emptyNode {
             amounts[run.owner, default: .zero] += amount
         }
     }
@@ -66,17 +72,14 @@ extension GateContext {
     /// The pods of a namespace, including those on the nodes of pools.
     ///
     /// - Parameter tops: the workloads that count by themselves, whatever owns them.
-    func runs(apart tops: Set<WorkloadID>, in namespace: String, since start: Timestamp) -> [PodCosts.Run:
-        WorkloadAmount]
-    {
-        guard let section = commitments.existing[namespace], !tops.isEmpty else { return [:] }
+    func costs(apart tops: Set<WorkloadID>, in namespace: String, since start: Timestamp) -> PodCosts? {
+        guard let section = commitments.existing[namespace], !tops.isEmpty else { return nil }
         let raised: [RaisedWorkload] = tops.map { id in
             var entry = CountedWorkload()
             (entry.kind, entry.name, entry.isCreated) = (id.kind, id.name, true)
             return RaisedWorkload(entry)
         }
         return PodCosts(
-            section, since: start, raised: raised, PoolRoom(commitments), prices: prices, includesPools: true
-        ).runs
+            section, since: start, raised: raised, PoolRoom(commitments), prices: prices, includesPools: true)
     }
 }

@@ -37,6 +37,9 @@ extension LeaseStep {
             return hold(because: "its retention policy would delete volumes")
         }
         guard lease.ending.isCreated == true else { return shrink(live, by: rest ?? [:], pods, reading) }
+        if WorkloadEnding.hasEphemeralVolume(spec ?? [:]) {
+            return hold(because: "stopping its pods would delete their ephemeral volumes")
+        }
         if isContested, sinceStop < Self.controllerTime { return hold(because: Self.contested) }
         // Kueue suspends the Job itself, and would undo a suspension until it has seen the deactivation.
         writes = queued.isEmpty ? jobs.map { .suspend(job: $0) } : queued.map { .setActive($0, false) }

@@ -80,6 +80,8 @@ package struct LeaseStep: Sendable {
             close()
         } else if isDue(term, needsNotice: hasWork), isSettled || hasWork {
             stop(live, pods, reading)
+        } else if lease.isHeld == true, let pods {
+            keepInQueue(pods)
         }
     }
 
@@ -105,7 +107,8 @@ package struct LeaseStep: Sendable {
     ) -> Bool {
         var upgraded: WorkloadLease = lease
         upgraded.ending.upgrade()
-        return lease.isResumed == true || lease.term(within: outer).map { $0.noticeAt <= now } == true
+        return lease.isResumed == true || lease.isHeld == true
+            || lease.term(within: outer).map { $0.noticeAt <= now } == true
             || upgraded.isTakenOver(live)
     }
 
@@ -147,11 +150,13 @@ package struct LeaseStep: Sendable {
             return true
         }
         leave(because: takeover)
+        lease.hourly = lease.hourly ?? reading.costs?.estimates[lease.id]
         return false
     }
 
     private mutating func leave(because takeover: WorkloadEnding.Takeover) {
         lease.withdrawEnd()
+        lease.release()
         (lease.endedAt, lease.isForeign) = (now, true)
         lease.message = "Interlock leaves it running, because \(takeover.reason)"
         // Its new pods may not run yet.
@@ -180,6 +185,13 @@ package struct LeaseStep: Sendable {
         guard lease.policy == nil || lease.confirmedAt.map({ $0 >= end }) == true else { return false }
         (lease.dueAt, lease.cause) = (end, term.cause)
         return true
+    }
+
+    /// The message is set once a reading shows that Kueue cannot start it.
+    private mutating func keepInQueue(_ pods: LeasedPods) {
+        writes = pods.activeInQueue.map { .setActive($0, false) }
+        let isKnownToKueue: Bool = !pods.queued.isEmpty || now - (lease.from ?? now) > WorkloadList.writeTime
+        lease.message = writes.isEmpty && isKnownToKueue ? "it waits until its grant has room for it" : nil
     }
 
     /// Activates what Interlock had deactivated. The flag stays until a reading shows that.

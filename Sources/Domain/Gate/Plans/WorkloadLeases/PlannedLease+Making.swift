@@ -12,11 +12,6 @@ extension PlannedLease {
         let running: WorkloadLease? = context.commitments.leases.first {
             $0.isRunning(on: change, in: request.namespace)
         }
-        if let grant = request.grant, change.state.isGranted {
-            let left: Int64 = max(1, grant.status.until.second - context.now.second)
-            return PlannedLease(
-                length: .seconds(left), ending: try .stopping(change), mostTotal: grant.status.left(at: context.now))
-        }
         let annotation: String? = change.state.annotations[InterlockKey.lease]
         let isNewlyAnnotated: Bool =
             change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
@@ -24,6 +19,15 @@ extension PlannedLease {
         // The Jobs of a task that leases nodes end by their deadlines, and the nodes go with the task.
         let ofTask: DurationString? = request.changes.contains(where: \.kind.isOwn) ? nil : request.lease
         let asked: DurationString? = ofTask ?? annotated
+        if let grant = request.grant, change.state.isGranted {
+            // An autoscaler starts nothing once its workload is scaled to zero.
+            if change.kind == .horizontalPodAutoscaler { return nil }
+            let left: DurationString = .seconds(max(1, grant.status.until.second - context.now.second))
+            let shorter: DurationString? = running == nil || ofTask != nil || isNewlyAnnotated ? asked : nil
+            return PlannedLease(
+                length: min(left, shorter ?? left), ending: try .stopping(change), mostTotal: grant.status.terms.budget,
+                isShortened: shorter != nil, grantLength: shorter ?? grant.status.terms.duration)
+        }
         let byDefault: DurationString? =
             annotation == "none"
             ? nil : change.state.plannedLease ?? context.policies.defaultLease(for: change, of: request)
@@ -48,7 +52,9 @@ extension PlannedLease {
             if let running {
                 guard isAskedAnew || added != nil else { return nil }
                 lease = PlannedLease(
-                    length: (isAskedAnew ? asked : running.duration) ?? Grant.longest,
+                    length: (isAskedAnew ? asked : running.duration) ?? context.commitments.runningGrants[
+                        ObjectKey(namespace: running.namespace, name: running.task ?? "")]?.terms.duration
+                        ?? Grant.longest,
                     ending: added?.following(running.ending) ?? running.ending,
                     start: isAskedAnew ? .renewed : .continued, since: running.from)
             } else if let added, let length = asked ?? byDefault {
@@ -129,11 +135,13 @@ extension ChangeRequest {
     func withLeases(in context: GateContext) -> ChangeRequest {
         var request = self
         for (index, change) in changes.enumerated()
-        where change.operation != .delete && change.isLeasable(context.policies.workloadKinds) {
+        where change.operation != .delete
+            && (change.isLeasable(context.policies.workloadKinds) || (change.through != nil && change.state.isGranted))
+        {
             do throws(WorkloadEnding.Refusal) {
                 guard let lease = try PlannedLease.of(change, in: self, context) else { continue }
                 // The pods that an autoscaler adds end with the lease of that autoscaler.
-                for other in changes.indices where changes[other].stepName == change.name {
+                for other in changes.indices where other == index || changes[other].stepName == change.name {
                     request.changes[other].state.lease = lease
                 }
             } catch {
@@ -187,6 +195,8 @@ extension WorkloadLease {
 extension Gate {
     /// The changes of a request that Interlock would have to end later.
     package static func leasedChanges(of request: ChangeRequest, in context: GateContext) -> [TargetChange] {
-        request.withLeases(in: context).changes.filter { $0.state.lease != nil && $0.through == nil }
+        (context.requestsUnderGrants(request).first ?? request).withLeases(in: context).changes.filter {
+            $0.state.lease != nil && $0.through == nil
+        }
     }
 }

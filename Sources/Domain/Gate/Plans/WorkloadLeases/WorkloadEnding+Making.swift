@@ -38,28 +38,47 @@ extension WorkloadEnding {
     /// How to stop all of a workload. Nothing but a bare pod is deleted, so a person can resume the work.
     static func stopping(_ change: TargetChange) throws(Refusal) -> WorkloadEnding {
         let spec: JSONValue = change.after ?? [:]
-        let pod: JSONValue? = Self.pod(in: spec)
         if spec[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete"
-            || pod?["volumes"]?.arrayValue?.contains(where: { $0["ephemeral"] != nil }) == true
+            || hasEphemeralVolume(spec)
         {
             throw deletesVolumes
         }
         var ending = WorkloadEnding()
         ending.isCreated = true
         ending.isNew = change.before == nil ? true : change.isResumption && !change.state.isGranted ? false : nil
-        switch change.kind.rawValue {
-        case "Pod": break
-        case "Job.batch", "CronJob.batch": ending.patch = ["suspend": true]
-        case "JobSet.jobset.x-k8s.io", "RayCluster.ray.io", "TrainJob.trainer.kubeflow.org":
-            ending.patch = ["suspend": true]
-        case "RayJob.ray.io" where spec["shutdownAfterJobFinishes"] == true: ending.patch = ["suspend": true]
-        case "PyTorchJob.kubeflow.org", "MPIJob.kubeflow.org": ending.patch = ["runPolicy": ["suspend": true]]
-        case "Deployment.apps", "StatefulSet.apps", "ReplicaSet.apps", "ReplicationController", "Rollout.argoproj.io",
-            "LeaderWorkerSet.leaderworkerset.x-k8s.io":
-            ending.patch = ["replicas": 0]
-        default: throw Refusal(message: "Interlock does not know how to stop a \(change.kind.name)")
+        guard let patch = patch(stopping: change.kind) else {
+            throw Refusal(message: "Interlock does not know how to stop a \(change.kind.name)")
+        }
+        ending.patch = patch
+        if change.kind.name == "RayJob", spec["shutdownAfterJobFinishes"] != true {
+            guard spec["clusterSelector"] == nil, spec["deletionStrategy"] == nil else {
+                throw Refusal(message: "KubeRay cannot suspend a RayJob with a clusterSelector or a deletionStrategy")
+            }
+            // KubeRay suspends only such a job, and otherwise keeps the cluster of a finished one.
+            ending.patch["shutdownAfterJobFinishes"] = true
         }
         return ending
+    }
+
+    static func patch(stopping kind: TargetKind) -> JSONObject? {
+        switch kind.rawValue {
+        case "Pod": [:]
+        case "Job.batch", "CronJob.batch", "JobSet.jobset.x-k8s.io", "RayCluster.ray.io", "RayJob.ray.io",
+            "TrainJob.trainer.kubeflow.org":
+            ["suspend": true]
+        case "PyTorchJob.kubeflow.org", "MPIJob.kubeflow.org": ["runPolicy": ["suspend": true]]
+        case "Deployment.apps", "StatefulSet.apps", "ReplicaSet.apps", "ReplicationController", "Rollout.argoproj.io",
+            "LeaderWorkerSet.leaderworkerset.x-k8s.io":
+            ["replicas": 0]
+        default: nil
+        }
+    }
+
+    static func hasEphemeralVolume(_ value: JSONValue) -> Bool {
+        guard value["containers"] == nil else {
+            return value["volumes"]?.arrayValue?.contains { $0["ephemeral"] != nil } == true
+        }
+        return (value.arrayValue ?? value.objectValue?.map(\.value) ?? []).contains(where: hasEphemeralVolume)
     }
 
     static let keepsGPUs: Refusal = Refusal(

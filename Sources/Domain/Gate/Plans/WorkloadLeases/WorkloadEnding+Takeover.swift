@@ -150,6 +150,8 @@ extension WorkloadEnding {
 
     /// After a scale-up, a new release of the workload is no takeover, so its containers do not count.
     private func mark(of spec: JSONValue?) -> String {
+        // A task adds a variable to the Job that it has planned.
+        let spec: JSONValue? = patch["suspend"] == nil ? spec : spec.map(JobTemplate.judged)
         let containers: [JSONValue] = isCreated == true ? Self.pod(in: spec)?["containers"]?.arrayValue ?? [] : []
         return Self.digest(containers.map { container in .array(Self.codeFields.map { container[$0] ?? .null }) })
     }

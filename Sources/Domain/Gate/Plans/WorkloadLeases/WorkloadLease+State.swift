@@ -14,6 +14,9 @@ extension WorkloadLease {
 
     package var isStopping: Bool { dueAt != nil && endedAt == nil }
 
+    /// Whether its Workload in Kueue has yet to be activated or held.
+    package var isChangingQueue: Bool { isResumed == true || (isHeld == true && message == nil && endedAt == nil) }
+
     /// 0.4.0 waited without an alert, so people may have come to rely on the workload.
     var isBlockedSinceUpgrade: Bool { dueAt == nil && message?.hasPrefix("Interlock cannot end it now") == true }
 
@@ -26,6 +29,7 @@ extension WorkloadLease {
             return LeaseStep.Term(until: dueAt, noticeAt: dueAt, shortestNotice: .zero, cause: cause ?? "")
         }
         guard var term = outer ?? ownTerm else { return nil }
+        if grant != nil, duration != nil, let own = ownTerm, own.until + Self.tolerance < term.until { term = own }
         term.until = max(term.until, postponedUntil ?? term.until)
         return term
     }

@@ -14,17 +14,28 @@ extension [WorkloadLease] {
     /// - Parameter names: of the objects that the request creates, by their changes.
     mutating func admit(_ input: GateInput, names: [String: String]) {
         let (request, now) = (input.request, input.context.now.withoutFraction)
-        for decoded in input.changes where decoded.change.through == nil {
+        for decoded in input.changes {
             let change: TargetChange = decoded.change
+            guard change.through == nil else {
+                if let place = firstIndex(where: { $0.grant != nil && $0.isAbout(change, in: request.namespace) }) {
+                    self[place].grow(to: decoded, input)
+                }
+                continue
+            }
+            self += input.context.leases(inheritedThrough: change, in: request.namespace)
             let pendingUntil: Timestamp = now + (change.direct == nil ? Self.taskTime : WorkloadList.writeTime)
             for index in indices
             where self[index].isFollowed && self[index].hasTarget(of: change, in: request.namespace) {
                 self[index].note(change, under: request.grant, at: now)
             }
             guard let planned = change.state.lease else { continue }
-            let place: Int? = firstIndex { $0.policy == nil && $0.isAbout(change, in: request.namespace) }
+            let new = WorkloadLease(of: change, named: names[change.name], in: request)
+            let place: Int? = firstIndex {
+                $0.policy == nil
+                    && ($0.isAbout(change, in: request.namespace) || $0.isRepeated(by: new, of: input.asked.taskName))
+            }
             var lease: WorkloadLease =
-                place.map { self[$0] } ?? WorkloadLease(of: change, named: names[change.name], in: request)
+                place.map { self[$0] } ?? new
             if place == nil || lease.ending.patch != planned.ending.patch {
                 lease.ending = planned.ending
                 lease.ending.note(change.after, at: now, isFirst: true)
@@ -38,12 +49,14 @@ extension [WorkloadLease] {
             lease.version = change.direct == nil ? nil : change.state.resourceVersion
             lease.lastingShare = decoded.workload?.lastingShare
             if let grant = request.grant, change.state.isGranted {
-                lease.task = grant.task
-                lease.endsWithTask = true
-                lease.grant = grant.status.id
-                lease.until = grant.status.until
-                // The write may be lost, so only a reading of the workload lowers its size.
-                lease.size = LeasedSize(of: decoded, input.context.policies.workloadKinds)?.atLeast(lease.size)
+                (lease.task, lease.endsWithTask, lease.grant) = (grant.task, true, grant.status.id)
+                lease.writer = change.direct == nil ? input.asked.taskName : nil
+                if change.direct == nil { lease.pendingUntil = now + Grant.longest.duration }
+                if planned.isShortened { lease.duration = planned.length }
+                if planned.isShortened || lease.duration == nil { lease.until = now + planned.length.duration }
+                lease.grow(to: decoded, input)
+                lease.isQueued = decoded.waitsInQueue ? true : nil
+                if !decoded.waitsInQueue { lease.release() }
             } else if planned.start != .continued {
                 lease.duration = planned.length
                 (lease.grant, lease.size, lease.noticeAt, lease.message) = (nil, nil, nil, nil)
@@ -53,6 +66,9 @@ extension [WorkloadLease] {
                 lease.until = change.direct == nil || place != nil ? now + planned.length.duration : nil
             }
             if let place { self[place] = lease } else { append(lease) }
+        }
+        if let grant = request.grant {
+            self = GrantRoom(of: grant.status, in: request.namespace, self, input.context).withHolds
         }
     }
 
@@ -83,6 +99,18 @@ extension WorkloadLease {
         uid = change.targetUID ?? change.state.newUID
         agent = request.agent?.name ?? request.task?[path: "spec", "agent"]?.stringValue
         user = request.requester
+    }
+
+    /// Whether the same creation is admitted again, as after a conflict or an edit of its task.
+    fileprivate func isRepeated(by new: WorkloadLease, of task: String?) -> Bool {
+        endedAt == nil && id == new.id && namespace == new.namespace
+            && (new.uid == nil ? writer != nil && writer == task : uid == new.uid)
+    }
+
+    /// The write may be lost, so only a reading of the workload lowers its size.
+    fileprivate mutating func grow(to change: DecodedChange, _ input: GateInput) {
+        size = LeasedSize(of: change, input.context.policies.workloadKinds)?.combined(with: size, by: max) ?? size
+        if let workload = change.workload, workload.mayGrow { nodes = workload.most.after.leasedNodes }
     }
 
     /// Notes an admitted change of the workload, so that it counts neither as a takeover nor as a return.
@@ -124,7 +152,7 @@ extension WorkloadLease {
     }
 
     /// Without a time.
-    init(_ entry: CountedWorkload) {
+    package init(_ entry: CountedWorkload) {
         self.init()
         namespace = entry.namespace
         kind = entry.kind

@@ -74,6 +74,7 @@ final class ClusterChoices: Sendable {
     let instanceTypes: [String: InstanceTypeFacts]
     /// Of all nodes. A NodePool that names no region launches its nodes there.
     let regions: [String]
+    private let nodePools: [NodeTemplate]
     private let reaches: Mutex<[Demand: PodReach]> = Mutex([:])
 
     init(nodes all: [ClusterNode], nodePools: [ClusterNodePool], groups: GovernedGroups, prices: PriceTable) {
@@ -97,9 +98,22 @@ final class ClusterChoices: Sendable {
         described = Set(known.compactMap(\.template.origin.source))
         regions = Set(machines.compactMap(\.region)).sorted()
         instanceTypes = types
+        self.nodePools = nodePools.map(\.template)
         self.nodes = nodes
         self.prices = prices
         self.groups = groups
+    }
+
+    /// Whether Karpenter can launch only accelerator nodes for pods that request no device.
+    func launchesOnlyAccelerators(for selection: NodeSelection) -> Bool {
+        guard !selection.isTooLarge else { return false }
+        let fitting: [NodeTemplate] = nodePools.filter { pool in
+            selection.tolerates(pool.taints, requesting: [])
+                && selection.terms.contains { pool.mayMeet($0, hasOtherLabels: false) }
+        }
+        // Pods that only avoid some nodes can also run outside of NodePools.
+        return !fitting.isEmpty && selection.terms.allSatisfy { $0.contains(where: \.isList) }
+            && fitting.allSatisfy { $0.emptyTime != nil && $0.hasOnlyAccelerators(described: instanceTypes) }
     }
 
     /// A cluster has many workloads, and few different demands.

@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 import Machines
 
 /// What decides the price of a Node, and which pods can run on it. Heartbeats, conditions and passing taints leave it
@@ -10,6 +11,16 @@ package struct ClusterNode: Sendable, Hashable {
     package let origin: NodeOrigin
     let labels: NodeLabels
     let taints: [NodeTaint]
+    let capacity: PodRequests
+    let createdAt: Timestamp?
+
+    /// What an autoscaler takes to notice an empty node, and to delete it.
+    static let removalTime: Duration = .seconds(120)
+
+    /// How long it stays when it is empty, if its label says that the Cluster Autoscaler removes it. That is its default.
+    var labelledEmptyTime: Duration? {
+        labels["interlock.dev/autoscaled"] == "true" ? .seconds(600) + Self.removalTime : nil
+    }
 
     /// - Parameter object: a Node, or a NodeClaim of Karpenter.
     package init(_ object: PackedJSON) {
@@ -19,6 +30,8 @@ package struct ClusterNode: Sendable, Hashable {
         machine = NodeMachine(object, labels: labels)
         origin = NodeOrigin(labels: labels, annotations: metadata?["annotations"], region: machine.region)
         self.labels = NodeLabels(labels)
+        capacity = PodRequests(pod: ["resources": ["requests": object["status"]?["capacity"]?.value ?? [:]]])
+        createdAt = metadata?.string(at: "creationTimestamp").flatMap(Timestamp.init(parsing:))
         taints = NodeTaint.lasting(in: object["spec"]?["taints"]?.value)
     }
 }

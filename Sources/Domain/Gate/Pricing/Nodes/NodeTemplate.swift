@@ -8,6 +8,8 @@ struct NodeTemplate: Sendable, Hashable {
     let origin: NodeOrigin
     let taints: [NodeTaint]
     let spec: NodePoolSpec
+    /// How long an empty node stays at most; nil unless Karpenter launches nodes for pods, and removes them afterward.
+    private(set) var emptyTime: Duration?
     /// What its labels and requirements say, by key.
     private let tests: [String: [LabelTest]]
     /// Whether Interlock sets its limits, which can then be zero today and higher tomorrow.
@@ -18,10 +20,17 @@ struct NodeTemplate: Sendable, Hashable {
         labels[ReferenceLabel.nodePool] = nodePool[path: "metadata", "name"]
         let annotations: JSONValue? = nodePool[path: "metadata", "annotations"]
         let isGoverned: Bool = annotations?[PoolKey.uid] != nil || annotations?[PoolKey.governedBy] != nil
+        let isStatic: Bool = nodePool[path: "spec", "replicas"] != nil
         var nodePool: JSONValue = nodePool
         // Its size changes with every task, and decides nothing about the kinds of its nodes.
         for field in ["limits", "replicas"] where isGoverned { nodePool["spec"]?[field] = nil }
         self.init(nodePool, labels: labels, region: nil, isGoverned: isGoverned)
+        // `Never` counts as one day.
+        let wait: String = nodePool[path: "spec", "disruption", "consolidateAfter"]?.stringValue ?? "0s"
+        let longest: DurationString = .hours(24)
+        if !isStatic {
+            emptyTime = min(DurationString(parsing: wait) ?? longest, longest).duration + ClusterNode.removalTime
+        }
     }
 
     init(_ nodePool: JSONValue, labels: JSONObject, region: String?, isGoverned: Bool) {
@@ -48,6 +57,20 @@ struct NodeTemplate: Sendable, Hashable {
             if test.isAboutOneNode { return test.allows("a new node") }
             return test.allows(nil) || hasOtherLabels || Self.isSetOnNodes(test.key)
         }
+    }
+
+    /// Whether a pod without a GPU can get no cheaper node from it.
+    func hasOnlyAccelerators(described: [String: InstanceTypeFacts]) -> Bool {
+        taints.contains { AcceleratorResources.taintKeys.contains($0.key) }
+            || tests.values.joined().contains { test in
+                guard test.isList else { return false }
+                if test.key.hasSuffix("/instance-family") || test.key.hasSuffix("/instance-category") {
+                    return test.values.allSatisfy { $0.hasPrefix("g") || $0.hasPrefix("p") }
+                }
+                return PodPlacement.modelLabels.contains(test.key)
+                    || (test.key.hasSuffix("/instance-type")
+                        && test.values.allSatisfy { described[$0.lowercased()] != nil || GPUInstanceTypes.contains($0) })
+            }
     }
 
     /// Whether the template itself gives nodes this label, or lets pods choose it.

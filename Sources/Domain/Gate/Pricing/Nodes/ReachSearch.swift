@@ -9,7 +9,8 @@ struct ReachSearch {
     private let demand: ClusterChoices.Demand
     private let choices: ClusterChoices
     private var reach: PodReach = PodReach()
-    private var types: Set<NodeType> = []
+    /// With the longest time for which an autoscaler keeps an empty one, or else zero.
+    private var types: [NodeType: Duration] = [:]
 
     /// Labels that nodes with any GPU can have, so that selecting them says nothing about the price of a GPU.
     private static let genericLabels: Set<String> = Set(NodeMachine.purchases.map(\.label)).union([
@@ -34,8 +35,9 @@ struct ReachSearch {
     var result: PodReach {
         var result: PodReach = reach
         var unpriced: [String] = []
-        for type in types {
-            let offers: [PriceTable.Offer] = choices.prices.offers(for: type, at: demand.placement)
+        for (type, emptyTime) in types {
+            var offers: [PriceTable.Offer] = choices.prices.offers(for: type, at: demand.placement)
+            for index in offers.indices where emptyTime > .zero { offers[index].emptyTime = emptyTime }
             if offers.isEmpty { unpriced.append(type.title) }
             result.offers += offers
         }
@@ -55,6 +57,10 @@ struct ReachSearch {
         return names.min().map { "NodePool \($0.shown) was not read" }
     }
 
+    private mutating func add(_ type: NodeType, emptyTime: Duration?) {
+        types[type] = max(types[type] ?? .zero, emptyTime ?? .zero)
+    }
+
     private mutating func miss(_ reason: String) {
         reach.isComplete = false
         reach.doubt = reach.doubt ?? reason
@@ -66,7 +72,7 @@ struct ReachSearch {
         for entry in nodes {
             reach.origins.insert(entry.node.origin)
             reach.sharing = max(reach.sharing, entry.hardware.sharing)
-            types.insert(NodeType(entry.node.machine, entry.hardware))
+            add(NodeType(entry.node.machine, entry.hardware), emptyTime: entry.node.labelledEmptyTime)
         }
         for entry in templates {
             reach.origins.insert(entry.template.origin)
@@ -161,10 +167,10 @@ struct ReachSearch {
         for capacityType in entry.template.capacityTypes(for: term) {
             for kind in entry.kinds {
                 for region in regions {
-                    types.insert(
+                    add(
                         NodeType(
                             instanceType: name(of: kind), gpuClass: kind.gpuClass.value, gpus: kind.gpus.value,
-                            capacityType: capacityType, region: region))
+                            capacityType: capacityType, region: region), emptyTime: entry.template.emptyTime)
                 }
             }
         }

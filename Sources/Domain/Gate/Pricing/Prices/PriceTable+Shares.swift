@@ -48,6 +48,15 @@ extension PriceTable {
         return share
     }
 
+    /// Nil for a node without accelerators or without a price.
+    func hourly(ofWhole machine: NodeMachine) -> Money? {
+        var names = DeviceNames(table: self)
+        guard let hardware = NodeHardware(machine.evidence, names: &names), hardware.gpus != nil,
+            case .success(let price) = hourly(of: NodeType(machine, hardware).spec)
+        else { return nil }
+        return price
+    }
+
     private func uncachedShare(of devices: PodDevices, claims: ClaimRequests, on machine: NodeMachine?) -> NodeShare? {
         var names = DeviceNames(table: self)
         let hardware: NodeHardware? = machine.flatMap { NodeHardware($0.evidence, names: &names) }

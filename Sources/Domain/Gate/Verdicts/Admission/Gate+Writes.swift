@@ -61,11 +61,14 @@ extension Gate {
     {
         var request = request
         request.isAdmitted = true
-        return objection(to: GateInput(request, in: context), for: purpose)
+        return objection(to: GateInput.choosingGrant(for: request, in: context), for: purpose)
     }
 
     /// - Parameter input: from `Snapshot.evaluate(admitted:)`.
     package static func objection(to input: GateInput, for purpose: WritePurpose) -> WriteObjection? {
+        if case .change = purpose, let cause = input.lostGrant ?? input.earlierEnd {
+            return .refused("\(cause); request the change again")
+        }
         let holding = denials(of: input, past: purpose.emergencies).filter {
             purpose.isHeld(by: $0.kind)
         }

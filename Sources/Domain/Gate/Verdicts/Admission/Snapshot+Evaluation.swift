@@ -8,7 +8,7 @@ extension Snapshot {
     /// - Parameter earlier: is returned if neither the request nor anything in the cluster has changed since.
     package func evaluate(_ request: ChangeRequest, reusing earlier: GateInput? = nil) throws(NotReady) -> GateInput {
         if let earlier, earlier.asked == request, earlier.context.isSame(as: context) { return earlier }
-        return try GateInput(request, in: context).checked()
+        return try GateInput.choosingGrant(for: request, in: context).checked()
     }
 
     /// The same for a step of an admitted task, which is already a part of its requester's history.

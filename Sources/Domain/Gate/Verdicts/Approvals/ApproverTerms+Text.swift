@@ -19,7 +19,8 @@ extension ApproverTerms {
             return
         }
         var terms = Grant()
-        let isKnown: Bool = Set(values.keys).isSubset(of: ["for", "gpus", "budget"])
+        let isKnown: Bool = Set(values.keys).isSubset(of: ["for", "gpus", "budget", "actions-only"])
+        terms.isActionsOnly = values["actions-only"].map { _ in true }
         terms.duration = values["for"].flatMap { isKnown ? DurationString(parsing: $0) : nil } ?? .seconds(0)
         terms.gpus = values["gpus"].map { Int($0) ?? -1 } ?? 0
         terms.budget = values["budget"].flatMap(Money.init(parsing:))
@@ -28,6 +29,7 @@ extension ApproverTerms {
 
     package var text: String {
         guard let grant else { return lease.map { "[lease=\($0)]" } ?? "" }
+        if grant.isActionsOnly == true { return "[for=\(grant.duration) actions-only]" }
         return "[for=\(grant.duration) gpus=\(grant.gpus)\(grant.budget.map { " budget=\($0)" } ?? "")]"
     }
 

@@ -24,15 +24,22 @@ extension Gate {
         let enforced = scopes.map(\.policy).filter { $0.enforcement == .enforce }
         var explanation = PlanExplanation()
         explanation.digest = assessment.plan.digest
-        explanation.cause = input.impactCause
-        if assessment.verdict.decision == .requireApproval,
+        let left: GrantPeriod? = input.changes.lazy.compactMap(input.grant(leftBy:)).first
+        explanation.cause =
+            input.impactCause
+            + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")
+        if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
             assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact })
         {
             explanation.advice = input.allowanceAdvice
         }
-        explanation.changes = input.changes.map(ExplainedChange.init)
+        explanation.changes = input.changes.map { change in
+            var words = ExplainedChange(change)
+            words.detail += input.grantRemark(on: change)
+            return words
+        }
         if let pool = request.warmPool { explanation.changes.append(ExplainedChange(sandboxOf: pool)) }
-        let leases: [DurationString] = input.changes.compactMap { $0.change.state.lease?.length }
+        let leases: [DurationString] = input.changes.compactMap { $0.change.state.lease?.shownLength }
         explanation.lease = request.lease ?? (input.estimate.endless == nil ? leases.max() : nil)
         explanation.onFailure = request.task.map { task in
             task[path: "spec", "onFailure"]?.stringValue.flatMap(OnFailure.init) ?? .hold
@@ -48,7 +55,8 @@ extension Gate {
             explanation.worstCasePeriod = input.window(of: enforced)
         }
         let jobs = input.changes.compactMap(\.job)
-        if input.estimate.isKnown, jobs.allSatisfy({ $0.cost != nil }), let currency = jobs.compactMap(\.currency).first
+        if input.estimate.isKnown, input.request.grant == nil, jobs.allSatisfy({ $0.cost != nil }),
+            let currency = jobs.compactMap(\.currency).first
         {
             (explanation.totalOfJobs, explanation.currency) = (jobs.compactMap(\.cost).reduce(.zero, +), currency)
         }

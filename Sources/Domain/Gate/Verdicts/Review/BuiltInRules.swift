@@ -63,7 +63,7 @@ enum BuiltInRules {
         return nil
     }
 
-    private static func approval(because finding: Finding) -> (RuleVerdict, ApprovalRequirement) {
+    static func approval(because finding: Finding) -> (RuleVerdict, ApprovalRequirement) {
         let verdict = RuleVerdict(
             policy: RuleName.baseline, rule: ApprovalRequirement.builtInName.rule, kind: .highImpact,
             decision: .requireApproval, finding: finding)

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import JSON
 import KubeCore
@@ -34,13 +35,19 @@ extension Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
-        if let grant = request.grant, input.changes.allSatisfy(\.allowances.isGranted) {
+        if let grant = input.request.grant, input.changes.allSatisfy(\.allowances.isGranted) {
             // Its approvers have met these rules in advance.
             let met: Set<String> = Set(findings.contents.filter { grant.hasMet($0.key, $0.value) }.keys)
             rules.removeAll { $0.decision == .requireApproval && met.contains($0.name.description) }
             requirements.removeAll { met.contains($0.rule) }
         }
         if requirements.isEmpty, let (verdict, requirement) = BuiltInRules.renewal(in: input, findings.enforced) {
+            rules.append(verdict)
+            requirements.append(requirement)
+        }
+        if requirements.isEmpty, !isAudited, let period = input.changes.lazy.compactMap(input.grant(leftBy:)).first {
+            let (verdict, requirement) = BuiltInRules.approval(
+                because: .outsideOfGrant(grant: period.task, until: period.until))
             rules.append(verdict)
             requirements.append(requirement)
         }
@@ -118,7 +125,8 @@ extension Gate {
         planned.impact = impact
         planned.effect = change.effect
         planned.effects = change.harms
-        if change.change.through == nil { planned.lease = change.change.state.lease?.length }
+        if change.change.through == nil { planned.lease = change.change.state.lease?.shownLength }
+        if change.change.state.isGranted { planned.grant = input.request.grant?.task }
         planned.routine = change.actions.compactMap(\.action.operation)
         planned.verb = change.change.direct?.verb
         if change.change.direct != nil { planned.hourlyIncrease = input.hourlyIncrease(of: change) }

@@ -26,8 +26,10 @@ enum OpenKinds {
                     onClosed: kind, of: change.title, through: change.change.through, for: input.request)
                 return [denial("kind", .closedTarget, finding, at: place)]
             }
-            let allowed: [String] = matching.flatMap(\.policy.allowances.entries).filter { $0.applies(to: kind) }
+            let allowed: [String] =
+                matching.flatMap(\.policy.allowances.entries).filter { $0.applies(to: kind) }
                 .flatMap(\.allowance.serviceAccounts)
+                + (change.change.state.isGranted ? input.request.grant?.status.terms.serviceAccounts ?? [] : [])
             let earlier = change.podsBefore?.serviceAccounts ?? []
             return (change.pods?.serviceAccounts ?? []).filter { !earlier.contains($0) && !allowed.matchesName($0) }.map
             { account in

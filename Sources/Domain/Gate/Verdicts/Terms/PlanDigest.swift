@@ -44,6 +44,7 @@ enum PlanDigest {
         ]
         // The length of a lease is approved, too, even if the lease costs nothing.
         object["lease"] = request.lease?.json
+        object["grant"] = request.grant.map { .string($0.status.id) }
         let purpose = request.purpose
         if !purpose.isEmpty { object["purpose"] = .object(purpose) }
         return object

@@ -16,8 +16,14 @@ struct AdmissionService: Sendable {
     /// Builds the gate request for these changes of an admitted task. All re-evaluations of admitted tasks use this.
     func request(of task: AgentTask, for changes: [TargetChange]) -> ChangeRequest {
         let provenance = approvals.provenance(of: task, .creator, task.status.approvals)
-        return context.cluster.planner(in: task.metadata.namespace).request(
+        var request: ChangeRequest = context.cluster.planner(in: task.metadata.namespace).request(
             for: .task(task), by: .init(provenance), changes: changes)
+        let granted: PlannedChange? = task.status.plan?.changes.first { planned in
+            planned.grant != nil && (planned.lease != nil || planned.kind == .horizontalPodAutoscaler)
+                && changes.contains { $0.name == planned.name }
+        }
+        request.grantChoice = granted?.grant.map(ActiveGrant.Choice.named) ?? .noGrant
+        return request
     }
 
     /// Why the current policies block a request; nil if they do not. Its approvals remain valid in the meantime.

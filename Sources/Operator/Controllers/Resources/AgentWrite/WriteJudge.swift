@@ -94,7 +94,10 @@ struct WriteJudge: Sendable {
             return .repeats(earlier)
         }
         await context.cluster.workloads.refreshUnwatched()
-        try await recordTakeover(before: write)
+        if !write.review.isDryRun, let stored = write.write.stored {
+            try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
+                of: write.write.target, in: write.namespace, stored: stored)
+        }
         let verdict: WriteVerdict = try await decide(write, isAudited: isAudited)
         if verdict.passes { try await recordManagers(leftBy: write) }
         return .new(verdict)
@@ -183,6 +186,7 @@ struct WriteJudge: Sendable {
         switch isAudited ? .outside(nil) : try await judge(underGrant: request, of: write) {
         case .decided(let verdict): return verdict
         case .outside(let reason): gap = reason
+        case .joining(let grant, let reason): (request.grantChoice, gap) = (.named(grant), reason)
         }
         request = try await admission.confirmingEnds(of: request)
         var (verdict, input) = try await admit(request, of: write)
@@ -214,8 +218,9 @@ struct WriteJudge: Sendable {
     /// The verdict on a request that holds and records nothing.
     func preview(_ write: AgentWrite) -> WriteVerdict {
         let plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
-        let request = AdmissionRequest(
-            writeTo: write.target.kind, write.target.metadata, change: write.request, plan: plan)
+        var change: ChangeRequest = write.request
+        change.grantChoice = .anyGrant
+        let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)
         // More users can read the journal, which gets the summary, than the targets.
         switch pipeline.judge(request, isStored: true, at: context.now()) {
         case .success: return WriteVerdict(.allowed)

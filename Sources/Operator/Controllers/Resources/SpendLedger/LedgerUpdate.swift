@@ -59,9 +59,11 @@ struct LedgerUpdate: Sendable {
     var assumedNote: String {
         let assumed = SpendMeter.assumed(status)
         guard assumed > .zero else { return "" }
+        let causes: String =
+            "unobserved time or missing prices"
+            + (status.countsNodes == false ? ", or because 0.4.0 did not count whole autoscaled nodes" : "")
         return """
-            ; \(assumed.money.text) \(owner.currency) of this month's spend is assumed, because of unobserved time or \
-            missing prices; it can block increases, but never removes nodes
+            ; \(assumed.money.text) \(owner.currency) of this month's spend is assumed, because of \(causes); it can block increases, but never removes nodes
             """
     }
 

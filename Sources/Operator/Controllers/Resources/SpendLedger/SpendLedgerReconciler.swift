@@ -103,6 +103,7 @@ struct SpendLedgerReconciler: Reconciler {
         let counted = withEarlierAccounts(ledger, for: owner)
         var update = LedgerUpdate(counted, owner: owner, zone: zone, now: now)
         update.status.podsSince = ledger.status.podsSince ?? ledger.status.through ?? ledger.spec.start
+        update.status.countsNodes = ledger.status.countsNodes ?? (ledger.status.through == nil)
         let pods: PodUsage = try ledgers.podUsage(for: owner, since: counted, in: snapshot)
         do throws(UnknownUsage) {
             update.count(

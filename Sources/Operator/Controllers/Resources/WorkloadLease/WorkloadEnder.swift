@@ -58,7 +58,9 @@ struct WorkloadEnder: Sendable {
             }
         }
         let isOver: Bool = term.map { $0.until <= context.now() } ?? false
-        if lease.grant != nil, lease.pendingUntil != nil, !isOver {
+        // Without any write, an operator's workload can finish, and another one can lose its autoscaler.
+        let mayHaveChanged: Bool = lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind)
+        if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
             let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
                 TargetChange(unchanged: live))
             reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change)).leasedSize

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Logging
 import Providers
 import Synchronization
 
@@ -60,7 +61,14 @@ struct WorkloadLeaseReconciler: Reconciler {
             }
             let now: Timestamp = context.now()
             let costs: LeaseCosts? = try await followChanged(in: namespace, grants: grants, at: now)
+            let hasQueuedWork: Bool = leases(in: namespace).contains { $0.isQueued == true && $0.endedAt == nil }
+            let snapshot: Snapshot? = hasQueuedWork ? try context.cluster.snapshot(at: now) : nil
             try await update { list in
+                if let snapshot {
+                    for grant in grants.compactMap(\.status.grant) {
+                        list.holdQueuedWork(of: grant, in: namespace, snapshot)
+                    }
+                }
                 for (index, lease) in list.leases.enumerated() where lease.namespace == namespace {
                     if let costs { list.leases[index].noteLeftovers(of: grant(of: lease, grants), costs, at: now) }
                 }
@@ -143,7 +151,7 @@ struct WorkloadLeaseReconciler: Reconciler {
         let readsRunning: Bool = last?.readAt.running.map { now - $0 >= Self.readingInterval } ?? true
         let readsStopped: Bool = last?.readAt.stopped.map { now - $0 >= Self.readingInterval * 10 } ?? true
         try await follow(in: namespace, grants: grants, costs: costs) { lease in
-            if lease.isResumed == true || costs?.differs(from: last?.costs, for: lease) == true { return true }
+            if lease.isChangingQueue || costs?.differs(from: last?.costs, for: lease) == true { return true }
             if let endedAt = lease.endedAt {
                 return costs?.hasPods(of: lease) == true || readsStopped
                     || (readsRunning && now - endedAt < .seconds(3_600))
@@ -222,8 +230,12 @@ struct WorkloadLeaseReconciler: Reconciler {
     /// The lease with what has become of its grant or its task.
     private func current(_ stored: WorkloadLease, _ grants: [AgentTask]) -> WorkloadLease {
         var lease: WorkloadLease = stored
-        if let grant = grant(of: lease, grants) { lease.until = grant.until }
-        if let task = lease.task, lease.grant == nil, lease.from == nil,
+        if let grant = grant(of: lease, grants), lease.duration == nil { lease.until = grant.until }
+        // A task writes nothing more under a grant that has stopped.
+        if lease.writer != nil, let stop = grant(of: lease, grants)?.stoppedAt {
+            lease.pendingUntil = lease.pendingUntil.map { min($0, stop + WorkloadList.writeTime) }
+        }
+        if let task = lease.grant == nil ? lease.task : lease.writer, lease.from == nil || lease.writer != nil,
             context.cluster.tasks.store[ObjectKey(namespace: lease.namespace, name: task)]?.hasEnded ?? true
         {
             lease.pendingUntil = nil
@@ -247,14 +259,21 @@ struct WorkloadLeaseReconciler: Reconciler {
     }
 
     /// A cache that lacks a task is no reason to end anything.
-    private func confirmedTerm(of lease: WorkloadLease, _ grants: [AgentTask]) async throws -> LeaseStep.Term? {
+    private func confirmedTerm(of lease: WorkloadLease, _ grants: [AgentTask]) async -> LeaseStep.Term? {
         let term: LeaseStep.Term? = term(of: lease, grants, at: context.now())
         guard term != nil, lease.stoppedAt == nil, grant(of: lease, grants) == nil else { return term }
         let key = ObjectKey(namespace: lease.namespace, name: lease.task ?? "")
-        guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
-            return term
+        do {
+            guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
+                return term
+            }
+            return task[path: "status", "grant", "id"]?.stringValue == lease.grant ? nil : term
+        } catch {
+            context.logger.warning(
+                "cannot confirm that a task was deleted; its lease keeps its own end",
+                metadata: ["task": "\(key)", "error": "\(error)"])
+            return nil
         }
-        return task[path: "status", "grant", "id"]?.stringValue == lease.grant ? nil : term
     }
 
     private func isDue(_ lease: WorkloadLease, _ grants: [AgentTask], at now: Timestamp) -> Bool {
@@ -271,10 +290,10 @@ struct WorkloadLeaseReconciler: Reconciler {
             open.map { $0.term(at: now) } + leases.compactMap { $0.term(within: term(of: $0, grants, at: now)) }
         var delays: [Duration] = terms.flatMap { [$0.noticeAt, $0.until] }.filter { $0 > now }.map { $0 - now }
         if !open.isEmpty || terms.contains(where: { $0.until <= now }) { delays.append(GrantMeter.interval) }
-        if leases.contains(where: \.isStopping) { delays.append(Self.stoppingInterval) }
+        if leases.contains(where: { $0.isStopping || $0.isChangingQueue }) { delays.append(Self.stoppingInterval) }
         // A direct write is stored within moments. A task can take longer.
         for lease in leases where lease.pendingUntil != nil {
-            delays.append(lease.task != nil && lease.grant == nil ? GrantMeter.interval : .seconds(1))
+            delays.append((lease.grant == nil ? lease.task : lease.writer) != nil ? GrantMeter.interval : .seconds(1))
         }
         return delays.reduce(followed.isEmpty ? Self.readingInterval : Self.watchingInterval, min)
     }

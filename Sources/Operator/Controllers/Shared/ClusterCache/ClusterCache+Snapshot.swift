@@ -57,10 +57,16 @@ extension ClusterCache {
         if let ledger {
             (commitments.workloads, commitments.increases) = (ledger.status.workloads, ledger.status.increases)
             commitments.operations = ledger.status.operations
-            commitments.leases = ledger.status.leases
+            (commitments.leases, commitments.grantPeriods) = (ledger.status.leases, ledger.status.grants)
+        }
+        for task in tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.earlierGrants).compactMap(\.value) {
+            if let grant = task.status.grant { commitments.grantPeriods.append(GrantPeriod(of: grant, in: task.key)) }
         }
         let granted: [AgentTask] = openGrants
         commitments.grants = granted.compactMap { task in task.status.grant.flatMap { GrantReserve($0, of: task.key) } }
+        for task in granted where task.status.grant?.stoppedAt == nil && !task.spec.suspend {
+            commitments.runningGrants[task.key] = task.status.grant
+        }
         commitments.existing = existing
         commitments.machines = existing.machines
         for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.namespaces).union(

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 
@@ -23,6 +24,9 @@ extension ClusterCache {
     /// The task that has raised a workload, if it is still there.
     func task(of entry: CountedWorkload) -> CachedObject<AgentTask>? {
         let task = entry.task.flatMap { tasks.store[ObjectKey(namespace: entry.namespace, name: $0)] }
-        return task?.uid == entry.taskUID ? task : nil
+        guard let uid = entry.taskUID, task?.uid != uid else { return entry.taskUID == nil ? nil : task }
+        // The entry names its payer, which under a grant is another task.
+        return task?.document["status"]?["grant"] == nil
+            ? nil : tasks.store.objects(in: entry.namespace).first { $0.uid == uid }
     }
 }

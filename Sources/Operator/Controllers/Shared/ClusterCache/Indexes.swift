@@ -26,6 +26,8 @@ enum TaskIndex {
     /// Tasks with an admitted grant, also an ended one, by namespace; and those whose grant has not ended.
     static let grant: String = "grant"
     static let openGrants: String = "*"
+    /// Those that 0.4.0 has admitted, and that the ledger therefore does not list.
+    static let earlierGrants: String = "0.4.0"
 
     /// In the indexes by agent, for an agent that is shared.
     static let anyNamespace: String = "*"
@@ -43,7 +45,10 @@ enum TaskIndex {
             task.hasEnded ? [] : [managerValue(task.key.namespace, TaskFieldManager.name(of: task.key))]
         },
         Index(grant) { task in
-            task.document["status"]?["grant"].map { [task.key.namespace] + ($0["endedAt"] == nil ? [openGrants] : []) }
+            task.document["status"]?["grant"].map {
+                [task.key.namespace] + ($0["endedAt"] == nil ? [openGrants] : [])
+                    + ($0["countsNodes"] == nil ? [earlierGrants] : [])
+            }
                 ?? []
         },
         Index(schedule) { task in

@@ -10,12 +10,14 @@ extension SpendLedgerStatus {
         var rest: SpendLedgerStatus = self
         rest.workloads = old.workloads
         rest.leases = old.leases
+        rest.grants = old.grants
         rest.increases = old.increases
         rest.operations = old.operations
         guard rest == old, old != SpendLedgerStatus() else { return nil }
         return [
             workloads.patch(from: old.workloads, at: "/status/workloads"),
             leases.patch(from: old.leases, at: "/status/leases"),
+            grants.patch(from: old.grants, at: "/status/grants"),
             increases.patch(from: old.increases, at: "/status/increases"),
             operations.patch(from: old.operations, at: "/status/operations"),
         ].flatMap(\.self)

@@ -101,7 +101,7 @@ final class WorkloadCache: Sendable {
         }
     }
 
-    func hasPod(_ key: ObjectKey) -> Bool { state.withLock { $0.workloads.hasPod(key) } }
+    func mayBeShared(node: String) -> Bool { state.withLock { $0.workloads.mayBeShared(node: node) } }
 
     /// The objects of a kind that are recorded.
     func keys(of watched: WatchedKind) -> Set<ObjectKey> {

@@ -42,6 +42,7 @@ enum TaskSchema {
     /// The fields of a grant, which has its own tool.
     static var grantArguments: JSONObject {
         var arguments: JSONObject = properties(of: Grant.schema.json, at: ["grant"], required: ["duration"])
+        arguments["accepted"] = nil
         arguments["objective"] = ["type": "string", "description": "The piece of work. Approvers read it."]
         return arguments
     }

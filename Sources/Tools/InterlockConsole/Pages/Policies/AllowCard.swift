@@ -43,6 +43,7 @@ struct AllowCard {
     private static func terms(of rule: Allowance) -> [String] {
         let amounts: [String?] = [
             rule.upTo?.hourly.map { "cost ≤ +\($0.text) per hour" }, rule.upTo?.gpus.map { "GPUs ≤ \($0)" },
+            rule.upTo?.dailyTotal.map { "GPUs with an end, total ≤ \($0.text) per day" },
             rule.upTo?.cpus.map { "CPUs ≤ \($0)" }, rule.upTo?.memory.map { "memory ≤ \($0)" },
             rule.upTo?.pods.map { "pods ≤ \($0)" }, rule.maxPerHour.map { "rate ≤ \($0) per hour" },
             rule.lease.map { "GPU lease of \($0)" }, rule.maxFactor.map { "factor ≤ \($0)" },

@@ -67,6 +67,12 @@ struct GrantRequestCommand: AsyncParsableCommand {
     )
     var actions: [String] = []
 
+    @Option(help: ArgumentHelp("The most replicas that you may set. Required with --action Scale.", valueName: "count"))
+    var maxReplicas: Int?
+
+    @Flag(help: "Ask only for these actions, and for no workloads of your own.")
+    var actionsOnly: Bool = false
+
     @Option(
         name: [.customShort("m"), .long],
         help: ArgumentHelp("Purpose of the work, for the approvers.", valueName: "text"))
@@ -122,6 +128,8 @@ struct GrantRequestCommand: AsyncParsableCommand {
             }
             return action
         }
+        (grant.maxReplicas, grant.isActionsOnly) = (maxReplicas, actionsOnly ? true : nil)
+        if actionsOnly, actions.isEmpty { throw CommandExit.error("--actions-only needs at least one --action") }
         if let problem = grant.problem { throw CommandExit.error(problem) }
         return grant
     }

@@ -25,7 +25,12 @@ struct TermOptions: ParsableArguments {
         transform: AmountArgument.init(explaining:))
     var budget: AmountArgument?
 
+    @Flag(help: "With --for: allow only the actions of the request, such as Scale, and no new workloads.")
+    var actionsOnly: Bool = false
+
     func terms() throws -> ApproverTerms? {
-        try ApproverTerms(lease: lease?.length, grantFor: duration?.length, gpus: gpus, budget: budget?.amount)
+        try ApproverTerms(
+            lease: lease?.length, grantFor: duration?.length, gpus: gpus, budget: budget?.amount,
+            isActionsOnly: actionsOnly)
     }
 }

@@ -11,7 +11,7 @@ import YAML
 
 @testable import Controllers
 
-/// A cluster whose verdicts depend on every kind. A GPU costs 1.20 on the nodes, and 12.25 on the NodePool, which only pods
+/// A cluster whose verdicts depend on every kind. A GPU costs 1.20 on the nodes. A node costs 73.50 in the NodePool, which only pods
 /// of the tier `serving` can reach. The agent has a budget of 150 per hour.
 struct RestartStage: Sendable {
     let leases: LeaseScenario
@@ -21,7 +21,7 @@ struct RestartStage: Sendable {
 
     private static let objects = """
         {apiVersion: interlock.dev/v1alpha1, kind: PriceBook, metadata: {name: list}, spec: {currency: USD,
-          prices: [{instanceType: g5.2xlarge, hourly: "1.20"}, {instanceType: p5.48xlarge, hourly: "98"}],
+          prices: [{instanceType: g5.2xlarge, hourly: "1.20"}, {instanceType: p5.48xlarge, hourly: "73.50"}],
           instanceTypes: [{name: g5.2xlarge, gpuClass: nvidia-a10g, gpus: 1}, {name: p5.48xlarge, gpuClass: nvidia-h100, gpus: 8}]}}
         ---
         {apiVersion: interlock.dev/v1alpha1, kind: GuardPolicy, metadata: {name: guard}, spec: {
@@ -75,6 +75,8 @@ struct RestartStage: Sendable {
         }
         try await cluster.apply(
             AgentConfig.make(leases.scenario.agent, in: Scenario.namespace) { $0.spec.users = ["agent-bot"] })
+        try await cluster.apply(
+            AgentConfig.make("researcher", in: Scenario.namespace) { $0.spec.users = ["researcher"] })
     }
 
     /// Leaves a running workload, a grant with a running Job, an approved write, and two half-approved tasks.
@@ -87,13 +89,18 @@ struct RestartStage: Sendable {
         try await create(replicaSet)
         try await runPod("running-1-a", Self.owner("apps/v1", "ReplicaSet", "running-1"))
 
+        // With a grant of its own, all other GPUs of the agent would require approval, whatever their price.
+        var researcher = stage
+        researcher.user = "researcher"
         let grant = try await stage.scenario.submit([], as: "sweep") {
             $0.spec.grant = Grant(lasting: .hours(8), gpus: 2, budget: Money(16))
-            $0.metadata.annotations[InterlockKey.requestedBy] = "agent-bot"
+            $0.metadata.annotations[InterlockKey.requestedBy] = "researcher"
+            $0.spec.agent = "researcher"
         }
         try await approve(grant, by: ["alice", "bob"])
         try await poll("the grant") { !stage.controller.cluster.openGrants.isEmpty }
-        try #require(try await stage.create(Self.work(WriteStage.job, "train"), WriteStage.job).refusal?.message == nil)
+        try #require(
+            try await researcher.create(Self.work(WriteStage.job, "train"), WriteStage.job).refusal?.message == nil)
         try await runPod("train-a", Self.owner("batch/v1", "Job", "train"))
 
         try await approveWrite(to: "approved", replicas: 20, stage)

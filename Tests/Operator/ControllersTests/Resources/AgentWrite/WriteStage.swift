@@ -27,6 +27,7 @@ struct WriteStage: Sendable {
     let leases: LeaseScenario
     let controller: InterlockController
     var namespace = Scenario.namespace
+    var user = "agent-bot"
 
     var scenario: Scenario { leases.scenario }
     var cluster: TestCluster { leases.cluster }
@@ -146,7 +147,7 @@ struct WriteStage: Sendable {
         let request: JSONValue = [
             "uid": .string("review-\(UInt64.random(in: 0 ... .max))"), "operation": .string(operation),
             "namespace": .string(namespace), "name": .string(name),
-            "userInfo": ["username": "agent-bot", "groups": ["ai-agents", "system:authenticated"]],
+            "userInfo": ["username": .string(user), "groups": ["ai-agents", "system:authenticated"]],
             "kind": ["kind": .string(kind.kind)],
             "resource": [
                 "group": .string(kind.group), "version": .string(kind.version), "resource": .string(kind.plural),

@@ -85,6 +85,32 @@ struct GrantTests {
         }
     }
 
+    @Test("after a revocation, GPUs need a person until the time is over, even without the grant's task")
+    func revoked() async throws {
+        let policy: @Sendable (inout GuardPolicySpec) -> Void = {
+            $0.approvals = [.make(quorum: 1, when: "object.kind == 'Grant'")]
+        }
+        try await Stage.run(policy: policy) { stage in
+            try await stage.scenario.delete(AgentTask.self, try await stage.grant(Self.terms))
+            let refusal = try await stage.attempt(Stage.replicas(3)).answer.refusal
+            #expect(refusal?.message.contains("grant sweep") == true)
+            try await stage.pass(minutes: 65)
+            #expect(try await stage.write(Stage.replicas(3)))
+        }
+    }
+
+    @Test("work goes to the grant whose time and money last longest")
+    func severalGrants() async throws {
+        try await Stage.run(policy: Stage.asksAlways) { stage in
+            for (name, hours, budget) in [("short", 1, 300), ("long", 12, 300), ("poor", 24, 5)] {
+                try await stage.grant(
+                    Grant(lasting: .hours(Int64(hours)), gpus: 4, budget: Money(Int64(budget))), as: name)
+            }
+            let answer = try await stage.create(Stage.work(Stage.job, "one"), Stage.job)
+            #expect(answer.warnings.contains { $0.contains("under grant long") })
+        }
+    }
+
     /// Pods that reach beyond the Baseline level, or use access that the grant does not list.
     private static let harmful: [(pod: JSONValue, container: JSONValue)] = [
         (["hostNetwork": true], [:]), (["hostPID": true], [:]), (["serviceAccountName": "admin"], [:]),

@@ -159,7 +159,7 @@ extension Ledgers {
     private func write(_ list: WorkloadList, to ledger: SpendLedger) throws -> WorkloadLedger.Receipt? {
         var status = ledger.status
         (status.workloads, status.increases, status.operations) = (list.entries, list.increases, list.operations)
-        status.leases = list.leases
+        (status.leases, status.grants) = (list.leases, list.grants)
         return try context.cluster.workloadLedger.set(status, of: ledger, through: context.client(of: self))
     }
 }

@@ -20,12 +20,27 @@ extension PackedJSON {
         else { return nil }
         for field in ["nodeSelector", "resources"] { needed[field] = spec[field]?.value }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
-        if nodeOfPod == nil { needed["tolerations"] = spec["tolerations"]?.value }
+        for field in ["tolerations", "affinity", "topologySpreadConstraints"] where nodeOfPod == nil {
+            needed[field] = spec[field]?.value
+        }
         // The namespace only matters for claims.
         let metadata: JSONValue = [
             "namespace": .string(needed["resourceClaims"] == nil ? "" : namespace), "annotations": annotations ?? [:],
         ]
         return ["apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": .object(needed)]
+    }
+
+    /// The same for a pod without devices, with only its CPUs and memory.
+    var requestsOfPod: JSONValue {
+        let containers: [JSONValue] = self["spec"]?["containers"]?.elements?.map(\.resourcesOfContainer) ?? []
+        return ["spec": ["containers": .array(containers)]]
+    }
+
+    /// An autoscaler removes a node that has only daemons and static pods. A pod that reserves a GPU for others leaves with them.
+    var keepsNode: Bool {
+        let owners: [PackedJSON] = self["metadata"]?["ownerReferences"]?.elements ?? []
+        return !owners.contains { ["DaemonSet", "Node"].contains($0.string(at: "kind")) }
+            && !PodDevices.reservationNamespaces.contains(string(at: "metadata", "namespace") ?? "")
     }
 
     private var resourcesOfContainer: JSONValue {

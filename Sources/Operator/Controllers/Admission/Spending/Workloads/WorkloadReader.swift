@@ -77,7 +77,38 @@ package struct WorkloadReader: Sendable {
         for claim in kinds.claims(of: change) {
             change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
+        if let queue = change.queue, kinds.shapes(of: change).after?.mayCost == true {
+            let found: [JSONValue]? = try await remembered("LocalQueue/\(queue)") {
+                try await unlessForbidden { JSONValue.array(try await flavors(ofQueue: queue)) }
+            }?.arrayValue
+            // A queue that is unreadable, or is created later, can have a flavor that tolerates any taint.
+            let isUnknown: Bool = found == nil || (found == [] && change.kind != .cronJob)
+            change.state.flavors = isUnknown ? [["tolerations": [["operator": "Exists"]]]] : found ?? []
+        }
         return change
+    }
+
+    /// The specs of the ResourceFlavors for accelerators; empty without Kueue, or without that LocalQueue.
+    private func flavors(ofQueue name: String) async throws -> [JSONValue] {
+        for version in ["v1beta2", "v1beta1", "v1"] {
+            func spec(_ kind: String, _ name: JSONValue?) async throws -> JSONValue? {
+                try await object(
+                    ChangeTarget(apiVersion: "kueue.x-k8s.io/\(version)", kind: kind, name: name?.stringValue ?? ""))?[
+                        "spec"]
+            }
+            guard let local = try await spec("LocalQueue", .string(name)) else { continue }
+            var found: [JSONValue] = []
+            for group in try await spec("ClusterQueue", local["clusterQueue"])?["resourceGroups"]?.arrayValue ?? []
+            where group["coveredResources"]?.arrayValue?.contains(where: { $0.stringValue?.contains("/") == true })
+                == true
+            {
+                for flavor in group["flavors"]?.arrayValue ?? [] {
+                    found.append(try await spec("ResourceFlavor", flavor["name"]) ?? [:])
+                }
+            }
+            return found
+        }
+        return []
     }
 
     /// The change with the other objects that its effects depend on.

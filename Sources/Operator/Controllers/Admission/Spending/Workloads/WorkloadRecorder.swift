@@ -156,9 +156,7 @@ actor WorkloadRecorder {
             update(key) { $0.set(scaling, of: id, in: key.namespace) }
         case .pods:
             guard let template = object.podTemplate else {
-                // It can have replaced a pod with devices while no watch was running.
-                if cache.hasPod(key) { forget(key, lastSeen: lastContact) }
-                return link(object, as: key)
+                return await record(withoutDevices: object, as: key)
             }
             let pod = pod(object, await self.template(template, key))
             if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (object, resource) }
@@ -170,6 +168,21 @@ actor WorkloadRecorder {
             if shape.lacksDependencies { incomplete[key] = (object, resource) }
             update(key) { $0.set(record, for: id, in: key.namespace) }
         case .workloads, .owners: link(object, as: key)
+        }
+    }
+
+    private func record(withoutDevices object: PackedJSON, as key: ObjectKey) async {
+        var record: PodRecord?
+        if let node = object.nodeOfPod, cache.mayBeShared(node: node), object.keepsNode {
+            record = pod(object, await template(object.requestsOfPod, key))
+        }
+        let (owner, labels) = (Self.owner(of: object), labels(of: object))
+        // A pod can own other objects, as the leader of a LeaderWorkerSet does.
+        let link: WorkloadRecord? = owner == nil && labels.isEmpty ? nil : WorkloadRecord(owner: owner, labels: labels)
+        update(key) { [now = context.now(), lastContact] workloads in
+            let hasChanged: Bool = workloads.set(withoutDevices: record, for: key, at: now, lastSeen: lastContact)
+            return workloads.set(workloads.hasPod(key) ? nil : link, for: WorkloadID(.pod, key.name), in: key.namespace)
+                || hasChanged
         }
     }
 

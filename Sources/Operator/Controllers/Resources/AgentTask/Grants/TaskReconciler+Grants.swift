@@ -17,6 +17,7 @@ extension TaskReconciler {
         let isUnverified: Bool = evidence.provenance.trust == .unverified
         guard var terms = ApproverTerms(among: evidence.notes, needsProof: !isUnverified) else { return nil }
         var changed: ChangeRequest = request
+        changed.grantChoice = .noGrant
         var problem: String?
         if task.spec.grant != nil || request.changes.contains(where: \.kind.isOwn) {
             problem =

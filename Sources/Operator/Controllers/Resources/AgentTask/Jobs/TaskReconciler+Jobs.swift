@@ -35,6 +35,13 @@ extension TaskReconciler {
         }
         let title = step.admitted.title
         var action = JobMachine.action(title, step: step.status, job: job, pods: pods, owner: task.metadata.uid)
+        if case .wait = action, job?[path: "spec", "suspend"] == true,
+            let end = context.cluster.workloadLeases.last(where: {
+                $0.uid == job?[path: "metadata", "uid"]?.stringValue
+            }), end.endedAt != nil, end.stoppedAt != nil
+        {
+            action = .fail("\(title) did not finish: \(end.message ?? end.cause ?? "its time is over")")
+        }
         let limit = step.change.timeout ?? Self.longest(step.change)
         let waiting: String? =
             switch action {

@@ -83,6 +83,10 @@ extension TaskReconciler {
                 (status.approverTerms, request) = (terms, changed)
                 if terms.grant != nil { targets = [] }
             }
+            for change in task.spec.changes where !change.target.kind.isOwn {
+                try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
+                    of: change.target, in: task.metadata.namespace)
+            }
             // The changes of a lease are not written, and a sandbox comes first.
             let writesTargets = !task.spec.leasesPools && task.spec.sandbox == nil && !task.spec.isAppliedByRequester
             let writesAtOnce = writesTargets && targets.first.map { $0.kind.isOwn && $0.operation == .apply } == true
@@ -93,7 +97,9 @@ extension TaskReconciler {
             guard update.status.phase == .awaitingApproval else { return update }
             if writesTargets, dryRuns.cover(task.spec.allChanges, as: self.targets(of: task)) {
                 memory[waitingPlan: task.key] = WaitingPlan(of: task, dryRuns: dryRuns, from: inputs)
-            } else if targets.contains(where: { !$0.kind.isOwn && $0.operation != .run }) {
+            } else if targets.contains(where: { !$0.kind.isOwn && $0.operation != .run })
+                || !context.cluster.grants(in: task.metadata.namespace).isEmpty
+            {
                 update.outcome = update.outcome.atLatest(after: renewalInterval)
             }
             return update
@@ -162,6 +168,7 @@ extension TaskReconciler {
             task, by: .init(provenance), agent: agent, targets: targets, problems: problems)
         guard case .request(let planned, let admitted) = planning else { return planning }
         var request = try await context.withProviderFacts(withEarlierLeases(planned), after: task.status.plan)
+        request.grantChoice = .anyGrant
         // A preview has only the permissions of its user.
         if marksTargets { request = try await admission.confirmingEnds(of: request) }
         guard let estimate else { return try await withWorkloads(.request(request, admitted)) }

@@ -67,6 +67,10 @@ struct OnboardCommand: AsyncParsableCommand {
     @Flag(help: "Allow the agent to use Helm. It can then read the Secrets in the namespace.")
     var helm: Bool = false
 
+    @Flag(
+        help: "Allow the agent to create volumes, JobSets, and Ray and Kubeflow jobs, with approval or under a grant.")
+    var training: Bool = false
+
     @Flag(help: "Allow the agent to cordon nodes.")
     var cordon: Bool = false
 
@@ -98,7 +102,7 @@ struct OnboardCommand: AsyncParsableCommand {
         let labels = Dictionary(selector.map { ($0.key, $0.value) }) { _, last in last }
         var agent = AgentOnboarding(name: name, namespaces: try await namespaces(labelled: labels))
         agent.selector = labels
-        agent.allowsNothing = allowNothing
+        (agent.allowsNothing, agent.trains) = (allowNothing, training)
         (agent.user, agent.accountNamespace, agent.controllerNamespace) = (user, accountNamespace, controllerNamespace)
         (agent.enforces, agent.usesHelm, agent.cordons, agent.maxGPUs) = (enforce, helm, cordon, maxGPUs)
         print(try agent.manifests(), terminator: "")

@@ -1,0 +1,122 @@
+import InterlockAPI
+import KubeCore
+
+/// What the workloads of a grant take of its ceilings.
+///
+/// Work that waits in a queue takes nothing. Kueue could start all of it at once, so Interlock keeps inactive what does not fit.
+struct GrantRoom {
+    typealias Excess = (resource: String, found: Int, limit: Int)
+
+    private(set) var used: LeasedSize = LeasedSize()
+    /// A task runs its Jobs one at a time, so only the largest counts. The key nil stands for the task that is being planned.
+    private var largestJobs: [String?: LeasedSize] = [:]
+    private let terms: Grant
+    private let leases: [WorkloadLease]
+    private let namespace: String
+    /// Places in `leases`, in the order of their admission.
+    private var started: [Int] = []
+    private(set) var waiting: [Int] = []
+
+    init(of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext) {
+        (terms, self.leases, self.namespace) = (grant.terms, leases, namespace)
+        let own: [Int] = leases.indices.filter { leases[$0].grant == grant.id && leases[$0].endedAt == nil }
+        let seen: [WorkloadID: NamespaceSums.Workload]? =
+            own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
+        for place in own {
+            let lease: WorkloadLease = leases[place]
+            if lease.isHeld == true || (lease.isQueued == true && seen != nil && seen?[lease.id]?.hasPods != true) {
+                waiting.append(place)
+            } else {
+                started.append(place)
+                if lease.kind == .job, lease.writer != nil {
+                    add(job: lease.size, of: lease.writer)
+                } else {
+                    used = used.combined(with: lease.size, by: +)
+                }
+            }
+        }
+    }
+
+    /// - Returns: the ceilings that the workload exceeds with its new size.
+    mutating func take(_ size: LeasedSize, for change: DecodedChange) -> [Excess] {
+        guard !change.waitsInQueue else { return excess(of: size, over: LeasedSize()) }
+        let own: LeasedSize? = started.first { leases[$0].isAbout(change.change, in: namespace) }.flatMap {
+            leases[$0].size
+        }
+        let before: LeasedSize = used
+        if change.change.operation == .run, change.change.direct == nil {
+            add(job: size, of: nil)
+        } else {
+            used = used.combined(with: own, by: -).combined(with: size, by: +)
+        }
+        return excess(of: used, over: before)
+    }
+
+    private mutating func add(job size: LeasedSize?, of task: String?) {
+        let earlier: LeasedSize = largestJobs[task] ?? LeasedSize()
+        largestJobs[task] = earlier.combined(with: size, by: max)
+        used = used.combined(with: earlier, by: -).combined(with: largestJobs[task], by: +)
+    }
+
+    /// The leases, with those held that must not start yet.
+    var withHolds: [WorkloadLease] {
+        var (result, sum) = (leases, used)
+        // What Kueue may already be starting keeps its turn.
+        for place in waiting.filter({ leases[$0].isHeld != true }) + waiting.filter({ leases[$0].isHeld == true })
+        where leases[place].dueAt == nil {
+            let next: LeasedSize = sum.combined(with: leases[place].size, by: +)
+            guard excess(of: next, over: sum).isEmpty else {
+                (result[place].isHeld, result[place].isResumed) = (true, nil)
+                continue
+            }
+            sum = next
+            result[place].release()
+        }
+        return result
+    }
+
+    private func excess(of size: LeasedSize, over before: LeasedSize) -> [Excess] {
+        let ceilings: [(String, KeyPath<LeasedSize, Int>, limit: Int, unit: Int)] = [
+            ("GPUs", \.gpus, terms.gpus, 1), ("CPUs", \.milliCPUs, terms.mostCPUs, 1_000),
+            ("GiB of memory", \.memoryMiB, terms.mostCPUs * Grant.memoryGiBPerCPU, 1_024),
+            ("pods", \.pods, Grant.maximumPods, 1),
+        ]
+        return ceilings.compactMap { name, amount, limit, unit in
+            let found: Int = size[keyPath: amount]
+            return found > max(before[keyPath: amount], limit * unit) ? (name, (found + unit - 1) / unit, limit) : nil
+        }
+    }
+}
+
+extension WorkloadList {
+    /// Holds and releases the queued work of a grant.
+    package mutating func holdQueuedWork(of grant: GrantStatus, in namespace: String, _ snapshot: Snapshot) {
+        if grant.isRunning(at: snapshot.now) {
+            leases = GrantRoom(of: grant, in: namespace, leases, snapshot.context).withHolds
+        }
+    }
+}
+
+extension WorkloadLease {
+    /// Returns a held workload to its queue.
+    mutating func release() {
+        if isHeld == true { (isHeld, isResumed, message) = (nil, true, nil) }
+    }
+}
+
+extension DecodedChange {
+    /// The cache has no pods without GPUs, so it would not show when such a workload starts.
+    var waitsInQueue: Bool {
+        workload?.isWaiting == true && workload?.most.after.gpus ?? 0 > 0 && change.kind != .cronJob
+    }
+}
+
+extension LeasedSize {
+    func combined(with other: LeasedSize?, by combine: (Int, Int) -> Int) -> LeasedSize {
+        var size = self
+        for amount in [\LeasedSize.gpus, \.milliCPUs, \.memoryMiB, \.pods] {
+            size[keyPath: amount] = combine(self[keyPath: amount], other?[keyPath: amount] ?? 0)
+        }
+        return size
+    }
+}

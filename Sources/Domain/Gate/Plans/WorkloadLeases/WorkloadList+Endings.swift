@@ -1,0 +1,138 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// How to take back what agents have added, with or without a lease.
+extension WorkloadList {
+    /// Records only the leases, for a write that passes as a step of its admitted task.
+    ///
+    /// - Returns: the entries that have lost their endings, which they get back if the write is not stored.
+    @discardableResult
+    package mutating func admitLeases(_ input: GateInput, names: [String: String]) -> [(
+        before: CountedWorkload?, held: CountedWorkload
+    )] {
+        var released: [(before: CountedWorkload?, held: CountedWorkload)] = []
+        leases.admit(input, names: names)
+        for change in input.request.changes where change.through == nil && change.operation != .delete {
+            for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
+                entries[index].ending?.note(change.after, at: input.context.now)
+                // The agent has taken its replicas back itself, so later ones are somebody else's.
+                if let ending = entries[index].ending, ending.isCreated != true,
+                    ending.remainder(for: change.after) == nil
+                {
+                    let before: CountedWorkload = entries[index]
+                    (entries[index].ending, entries[index].isReleased) = (nil, true)
+                    released.append((before, entries[index]))
+                }
+            }
+        }
+        return released
+    }
+
+    /// Remembers the owner's size, so that an agent which restores it does not pass for the one that added those replicas.
+    mutating func noteLowering(of workload: WorkloadChange, in namespace: String) {
+        let (change, ending) = (workload.change, workload.counted?.ending)
+        guard change.through == nil, workload.most.before.gpusOutside > 0, ending?.isCreated != true,
+            let own = (workload.ownReplicas?.json ?? ending?.patch["replicas"] ?? change.before?["replicas"])?
+                .integerValue,
+            change.after?["replicas"]?.integerValue ?? own < own
+        else { return }
+        if let index = entries.firstIndex(where: { $0 == workload.counted }) {
+            entries[index].note(ownReplicas: Int(clamping: own), after: change)
+        } else if change.targetUID != nil, entries.count < CountedWorkload.maximumKept / 2 {
+            var entry = CountedWorkload(change, in: namespace)
+            (entry.uid, entry.isObserved) = (change.targetUID, true)
+            entry.note(ownReplicas: Int(clamping: own), after: change)
+            entries.append(entry)
+        }
+    }
+
+    /// Notes that an agent has changed the field managers of a workload, so that they do not look like a takeover.
+    package mutating func noteManagers(
+        of id: WorkloadID, in namespace: String, spec: JSONValue?, isDisguise: Bool, at now: Timestamp
+    ) {
+        func noted(_ ending: WorkloadEnding) -> WorkloadEnding {
+            var ending: WorkloadEnding = ending
+            ending.note(spec, at: now)
+            if isDisguise { ending.isDisguised = true }
+            return ending
+        }
+        for index in leases.indices where leases[index].namespace == namespace && leases[index].id == id {
+            leases[index].ending = noted(leases[index].ending)
+        }
+        for index in entries.indices where entries[index].namespace == namespace && entries[index].id == id {
+            entries[index].ending = entries[index].ending.map(noted)
+        }
+    }
+
+    /// Keeps an exhausted budget or a halt from ending a workload a second time, or after a takeover.
+    package mutating func forgetEnding(of lease: WorkloadLease) {
+        for index in entries.indices
+        where lease.isOn(entries[index]) && (lease.isForeign == true || lease.takesAllBack(of: entries[index])) {
+            (entries[index].ending, entries[index].isReleased) = (nil, true)
+        }
+    }
+
+    /// Whether an admission has created the object that now has the name of a leased one.
+    package func hasAdmitted(_ uid: String, inPlaceOf lease: WorkloadLease) -> Bool {
+        leases.contains { $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid }
+            || entries.contains {
+                $0.endedAt == nil && $0.namespace == lease.namespace && $0.id == lease.id && $0.uid ?? uid == uid
+            }
+    }
+}
+
+extension WorkloadChange {
+    /// Nil if somebody else has set the replicas since the agent did.
+    var ownReplicas: Int? {
+        let isUntouched: Bool =
+            counted?.uid ?? change.targetUID == change.targetUID
+            && counted?.agentReplicas?.json == change.before?["replicas"]
+        return isUntouched ? counted?.ownReplicas : nil
+    }
+
+    /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
+    func ending(_ kinds: WorkloadKinds, at now: Timestamp) -> WorkloadEnding? {
+        // An ending does not pass to another object with the same name.
+        var earlier: WorkloadEnding? = counted?.uid ?? change.targetUID == change.targetUID ? counted?.ending : nil
+        earlier?.note(change.after, at: now)
+        let added: WorkloadEnding?
+        do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch {
+            return earlier?.isCreated == true ? earlier : nil
+        }
+        guard var both = earlier.flatMap({ added?.following($0) }) ?? added else { return earlier }
+        if let own = ownReplicas, both.isCreated != true, both.patch["replicas"]?.integerValue ?? .max < own {
+            both.patch["replicas"] = own.json
+        }
+        if both.patch != earlier?.patch { both.note(change.after, at: now, isFirst: true) }
+        return both
+    }
+}
+
+extension GateInput {
+    /// Why a task must no longer create a workload that it was admitted for; nil if it may.
+    var earlierEnd: String? {
+        for decoded in changes where decoded.change.direct == nil && decoded.change.before == nil {
+            if let entry = decoded.workload?.counted, entry.isReleased == true, entry.taskUID == request.uid {
+                return "\(decoded.title) was ended before its start"
+            }
+            let unstarted: [WorkloadLease] = context.commitments.leases.filter {
+                $0.namespace == request.namespace && $0.writer ?? $0.task == asked.taskName
+                    && $0.kind == decoded.change.kind && $0.from == nil && $0.endedAt == nil
+            }
+            if decoded.change.state.lease != nil, !unstarted.isEmpty,
+                unstarted.allSatisfy({ $0.duration != nil && $0.until.map { $0 <= context.now } == true })
+            {
+                return "the lease of \(decoded.title) is over"
+            }
+        }
+        return nil
+    }
+}
+
+extension CountedWorkload {
+    mutating func note(ownReplicas own: Int?, after change: TargetChange) {
+        ownReplicas = own
+        agentReplicas = own == nil ? nil : change.after?["replicas"]?.integerValue.map { Int(clamping: $0) }
+    }
+}

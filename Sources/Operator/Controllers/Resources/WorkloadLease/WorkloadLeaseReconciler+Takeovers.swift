@@ -1,0 +1,30 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension WorkloadLeaseReconciler {
+    /// Records a takeover that came just before an agent's change, which would otherwise pass for the agent's own state.
+    ///
+    /// - Parameter stored: nil to read the workload.
+    func recordTakeover(of target: ChangeTarget, in namespace: String, stored: JSONValue? = nil) async throws {
+        func isOfTarget(_ lease: WorkloadLease) -> Bool {
+            lease.name == target.name && lease.namespace == namespace && lease.kind == target.kind && lease.isFollowed
+        }
+        // What a budget or a halt would take back has no lease that notices a takeover.
+        let unleased: WorkloadLease? = context.cluster.countedWorkloads.lazy.filter {
+            $0.name == target.name && $0.endedAt == nil && $0.ending != nil
+        }.map { WorkloadLease($0) }.first(where: isOfTarget)
+        guard let known = unleased ?? context.cluster.workloadLeases.first(where: isOfTarget) else { return }
+        var found: JSONValue? = stored
+        if found == nil { found = try await LeaseReader(context, in: namespace).workload(of: known) }
+        guard let live = found else { return }
+        if let unleased, unleased.isTakenOver(live) {
+            try await pipeline.ledgers.updateWorkloads { $0.forgetEnding(of: unleased) }
+        }
+        func isTaken(_ lease: WorkloadLease) -> Bool {
+            isOfTarget(lease) && lease.uid == live[path: "metadata", "uid"]?.stringValue && lease.isTakenOver(live)
+        }
+        try await follow(in: namespace, grants: context.cluster.grants(in: namespace), where: isTaken)
+    }
+}

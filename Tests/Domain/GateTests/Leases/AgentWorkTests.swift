@@ -1,0 +1,77 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@testable import Gate
+
+@Suite("What a halt can end")
+struct AgentWorkTests {
+    @Test("work that a policy may or may not match is listed, and not ended")
+    func doubtful() throws {
+        var lease = WorkloadLease()
+        (lease.user, lease.agent) = ("bot", "bot")
+        func canEnd(_ match: JSONValue) throws -> Bool? {
+            AgentWork(lease).matched(by: try PolicyMatch(json: match), namespaceLabels: nil)?.canEnd
+        }
+        #expect(try canEnd([:]) == true && canEnd(["users": ["bot"]]) == true)
+        #expect(
+            try canEnd(["groups": ["interns"]]) == false && canEnd(["agents": ["riskClasses": ["Autonomous"]]]) == false
+        )
+        #expect(try canEnd(["users": ["other"]]) == nil)
+    }
+
+    @Test("replicas that an agent has only restored stay with their owner")
+    func restored() throws {
+        var world = try WriteWorld()
+        for (old, new) in [(3, 0), (0, 1), (1, 3)] {
+            world.record(world.request(WriteWorld.scale(from: old, to: new, gpus: 1)))
+        }
+        #expect(AgentWork.all(in: world.list, currency: nil).isEmpty)
+        world.record(world.request(WriteWorld.scale(from: 3, to: 4, gpus: 1)))
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.lease.ending.patch) == [["replicas": 3]])
+    }
+
+    @Test("the owner's later size replaces the one from before the agent's scale-down")
+    func lowered() throws {
+        var world = try WriteWorld()
+        for (old, new) in [(4, 2), (1, 4)] {
+            world.record(world.request(WriteWorld.scale(from: old, to: new, gpus: 1)))
+        }
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.lease.ending.patch) == [["replicas": 1]])
+    }
+
+    @Test("a creation that is admitted twice has one lease")
+    func repeated() throws {
+        var world = try WriteWorld()
+        var request = world.request(
+            ObjectWrite(from: nil, to: WriteWorld.web(["metadata": ["annotations": ["interlock.dev/lease": "1h"]]])))
+        request.changes[0].state.newUID = "u"
+        for _ in 1...2 { world.record(request) }
+        #expect(world.list.leases.count == 1)
+    }
+
+    @Test("a task does not start a Job that a person has ended beforehand")
+    func unstarted() {
+        var world = PodWorld()
+        var job = PodWorld.change(WorkloadID(.job, "train"), from: nil, to: PodWorld.job(gpus: 1, seconds: 60))
+        job.operation = .run
+        let request = WorkloadWorld.request([job], task: "one")
+        #expect(world.request(job) == .allow)
+        #expect(Gate.objection(to: request, for: .change(past: []), in: world.context) == nil)
+        world.list.revoke(["shop/Job.batch/train"], in: "shop", at: world.now)
+        #expect(
+            Gate.objection(to: request, for: .change(past: []), in: world.context)?.message.contains("was ended")
+                == true)
+    }
+
+    @Test("a scale-down that is never stored leaves the added replicas to a halt")
+    func lostWrite() throws {
+        var world = try WriteWorld()
+        world.record(world.request(WriteWorld.scale(from: 2, to: 3, gpus: 1)))
+        let (request, context) = (world.request(WriteWorld.scale(from: 3, to: 2, gpus: 1)), world.context)
+        let hold = world.list.admit(request, isApproved: false, jobs: [:], in: context)
+        world.list.release(hold, at: world.now)
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.canEnd) == [true])
+    }
+}

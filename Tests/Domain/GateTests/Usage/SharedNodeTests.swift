@@ -1,0 +1,126 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Seeds
+import Testing
+
+@testable import Gate
+
+@Suite("Pods on autoscaled nodes")
+struct SharedNodeTests {
+    private static let fleet: JSONObject = ["nodeSelector": ["fleet": "lab"]]
+    private static let withoutGPU: JSONValue = ["nodeSelector": ["fleet": "lab"], "containers": [["name": "main"]]]
+
+    /// A node of 4 GPUs costs 48 per hour, and stays empty for at most five minutes.
+    private static func world(_ patch: JSONValue = [:]) -> PodWorld {
+        var world = PodWorld()
+        let type: JSONValue = ["key": "node.kubernetes.io/instance-type", "operator": "In", "values": ["big"]]
+        let spec: JSONValue = [
+            "disruption": ["consolidateAfter": "3m"],
+            "template": ["metadata": ["labels": ["fleet": "lab"]], "spec": ["requirements": [type]]],
+        ]
+        world.workloads.set(nodePool: ["metadata": ["name": "lab"], "spec": spec.merging(patch: patch)], named: "lab")
+        world.ledger.countsNodes = true
+        return world
+    }
+
+    private static func launch(in world: inout PodWorld) {
+        world.addNode("auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"])
+    }
+
+    @Test(
+        "whichever pods come and go, they pay the whole node once",
+        arguments: (0..<20).map { _ in SeededGenerator().seed })
+    func countedOnce(seed: UInt64) {
+        var (world, random) = (Self.world(), SeededGenerator(seed: seed))
+        Self.launch(in: &world)
+        var (running, emptyMinutes, paidMinutes): ([ObjectKey], Int, Int64) = ([], 5, 0)
+        for minute in 0..<60 {
+            if running.count < 4, Int.random(in: 0..<4, using: &random) == 0 {
+                let key = ObjectKey(namespace: Bool.random(using: &random) ? "shop" : "lab", name: "pod-\(minute)")
+                var pod = PodRecord(
+                    uid: key.name, owner: nil,
+                    template: PodTemplate(pod: Bool.random(using: &random) ? PodWorld.pod(gpus: 1) : Self.withoutGPU))
+                (pod.node, pod.from) = ("auto", world.now)
+                world.workloads.set(pod, for: key, at: world.now)
+                running.append(key)
+            } else if !running.isEmpty, Bool.random(using: &random) {
+                world.workloads.delete(pod: running.removeFirst(), at: world.now)
+            }
+            emptyMinutes = running.isEmpty ? emptyMinutes + 1 : 0
+            if emptyMinutes <= 5 { paidMinutes += 1 }
+            world.count(after: 60)
+        }
+        #expect(abs(world.spent().money.millionths - paidMinutes * 800_000) < 10)
+    }
+
+    @Test("a pod without a GPU pays for its node, even if the node is read later")
+    func lateNode() {
+        var world = Self.world()
+        var pod = PodRecord(uid: "prep", owner: nil, template: PodTemplate(pod: Self.withoutGPU))
+        (pod.node, pod.from) = ("auto", world.now)
+        _ = world.workloads.set(
+            withoutDevices: pod, for: ObjectKey(namespace: "shop", name: "prep"), at: world.now, lastSeen: nil)
+        Self.launch(in: &world)
+        world.count(after: 3_600)
+        #expect(world.spent().money == Money(48))
+    }
+
+    @Test(
+        "in the month of the upgrade, and on a static node, only its GPUs are a pod's measured spend",
+        arguments: [false, true])
+    func onlyGPUs(isStatic: Bool) {
+        var world = Self.world(isStatic ? ["replicas": 1] : [:])
+        world.ledger.countsNodes = isStatic
+        Self.launch(in: &world)
+        world.run("one", PodWorld.pod(gpus: 1), on: "auto")
+        world.count(after: 3_600)
+        #expect(world.spent { $0.isAssumed != true }.money == Money(12))
+        #expect(world.spent().money == Money(isStatic ? 12 : 48))
+    }
+
+    @Test("the rest of a node is only assumed for the time in which other pods were not watched")
+    func unwatched() {
+        var world = Self.world()
+        Self.launch(in: &world)
+        world.run("one", PodWorld.pod(gpus: 1), on: "auto")
+        world.workloads.podsWatchedSince = world.now + .seconds(1_800)
+        world.count(after: 3_600)
+        #expect(world.spent { $0.isAssumed == true }.money == Money(18) && world.spent().money == Money(48))
+    }
+
+    private static func hourly(of pod: JSONValue, replicas: Int = 1, flavors: [JSONValue] = [], in world: PodWorld)
+        -> Money?
+    {
+        var world = world
+        var change = PodWorld.change(
+            WorkloadID(PodWorld.deployment, "web"), from: nil,
+            to: ["replicas": replicas.json, "template": ["spec": pod]])
+        change.state.flavors = flavors
+        return Gate.assess(WorkloadWorld.request([change], task: "one"), in: world.context).plan.cost?.hourlyDelta
+    }
+
+    @Test("an estimate counts the whole nodes that the pods can launch")
+    func estimates() {
+        let pod = PodWorld.pod(gpus: 1, Self.fleet)
+        let apart: JSONValue = [
+            "podAntiAffinity": [
+                "requiredDuringSchedulingIgnoredDuringExecution": [["topologyKey": "kubernetes.io/hostname"]]
+            ]
+        ]
+        #expect(Self.hourly(of: pod, replicas: 5, in: Self.world()) == Money(96))
+        #expect(Self.hourly(of: pod.merging(patch: ["affinity": apart]), replicas: 5, in: Self.world()) == Money(240))
+        #expect(Self.hourly(of: Self.withoutGPU, in: Self.world()) == Money(48))
+        #expect(Self.hourly(of: Self.withoutGPU, in: Self.world(["template": ["spec": ["requirements": []]]])) == nil)
+    }
+
+    @Test("queued pods are priced on the nodes that their flavor opens to them")
+    func flavor() {
+        let world = Self.world(["template": ["spec": ["taints": [["key": "dedicated", "effect": "NoSchedule"]]]]])
+        let flavor: JSONValue = [
+            "nodeLabels": ["fleet": "lab"], "tolerations": [["key": "dedicated", "operator": "Exists"]],
+        ]
+        #expect(Self.hourly(of: PodWorld.pod(gpus: 1, [:]), flavors: [flavor], in: world) == Money(48))
+        #expect(Self.hourly(of: PodWorld.pod(gpus: 1, [:]), in: world) != Money(48))
+    }
+}
