@@ -22,7 +22,8 @@ class EndStory(Team):
         self.length = 60 + 50 * sum(slow_steps)
         self.size = 1 if plot.kind == "Pod" else 3
         self.lasting = 1 if plot.is_added else 0
-        self.money = round(self.size * GPU_HOURLY * (self.length - 50 * slow_steps[0]) / 3600, 2)
+        gpus = 8 if "karpenter" in plot.neighbors else self.size
+        self.money = round(gpus * GPU_HOURLY * (self.length - 50 * slow_steps[0]) / 3600, 2)
         self.work = self.workload(plot.kind, size=self.size, fleet=name if "karpenter" in plot.neighbors else "fixed")
         spec = {"minAvailable": 2, "selector": {"matchLabels": {"role": "work"}}}
         self.budget = make("PodDisruptionBudget", "serving", name, spec=spec)
@@ -46,9 +47,21 @@ class EndStory(Team):
         require(self.pods() >= self.lasting, "the owner's own replica was stopped")
         if "karpenter" in self.plot.neighbors and not self.lasting:
             until("the nodes of the work are gone", lambda: not self.observer.fleet(self.name), 240)
+            if self.plot.is_granted:
+                self.expect_bill(self.status(self.grant)["plan"]["cost"])
 
     def pods(self):
         return self.observer.existing(self.name)
+
+    def cost(self):
+        return self.observer.bill(self.name) or self.observer.cost(self.name)
+
+    def expect_bill(self, plan):
+        """The nodes cost no more than the approver read."""
+        until("the nodes of the work are gone", lambda: not self.observer.fleet(self.name), 240)
+        read, bill = float(plan["worstCase"]) + float(plan.get("overrun", 0)), self.observer.bill(self.name)
+        require(bill <= read, f"the approver read {read:.2f}, and the nodes cost {bill:.2f}")
+        self.note += f"; the nodes cost {bill:.2f} of {read:.2f}"
 
     def allowed(self):
         """A rollout that cannot finish keeps one more pod, with or without a lease."""
@@ -90,7 +103,10 @@ class EndStory(Team):
         self.asked_at = time.time()
         if plot.end == "task":
             target = {"apiVersion": "apps/v1", "kind": plot.kind, "name": "work"}
-            self.request("more", lease=f"{self.length}s", changes=[{"name": "more", "target": target, "spec": more}])
+            changes = [{"name": "more", "target": target, "spec": more}]
+            task = self.request("more", lease=f"{self.length}s", changes=changes)
+            # The deleted policies of other stories can hold the task.
+            self.asked_at = seconds(self.status(task)["lease"]["until"]) - self.length
         elif plot.is_added:
             self.write(lambda: self.agent.patch(self.work, {"metadata": {"annotations": lease}, "spec": more}))
         else:
@@ -175,7 +191,7 @@ class EndStory(Team):
             return ordered_at
         if self.plot.end == "money":
             # The meter counts whole seconds for each pod.
-            until("the money is spent", lambda: self.observer.cost(self.name) >= self.money, self.length * 3)
+            until("the money is spent", lambda: self.cost() >= self.money, self.length * 3)
             return time.time()
         earliest, latest = self.asked_at + self.length, self.started_at + self.length
         if self.plot.is_granted:
@@ -215,7 +231,8 @@ class EndStory(Team):
 
         self.expect_message("EndOverdue", "USD per hour", seconds=left())
         until("status names the cause and the cost", is_in_status, left(), every=5)
-        require("EndOverdue" in self.world.interlock("doctor", check=False), "doctor does not report the late end")
+        # A controller that restarts has no report for a moment.
+        until("doctor reports it", lambda: "EndOverdue" in self.world.interlock("doctor", check=False), left(), every=5)
         gauge = r'interlock_stuck\{reason="EndOverdue"\} [1-9]'
         until("the gauge of the alert", lambda: re.search(gauge, self.world.read("/metrics")), left(), every=5)
 
@@ -236,10 +253,12 @@ class EndStory(Team):
             # The observer's watch can be behind.
             require(ended_at > self.gone_at - 3, "the end was reported while pods ran")
         if self.plot.is_granted:
-            grant, cost = self.status(self.grant)["grant"], self.observer.cost(self.name)
+            grant, cost = self.status(self.grant)["grant"], self.cost()
             error = len(self.observer.of(self.name)) * 3 * GPU_HOURLY / 3600
+            # The start of a node is counted only by a controller that has seen it.
+            error += len(self.observer.machines_of(self.name)) * 15 * 8 * GPU_HOURLY / 3600
             least, most = float(grant["spent"]), float(grant["spent"]) + float(grant["assumed"])
-            require(least - error <= cost <= most + error, f"the grant reports {least}, and its pods cost {cost:.4f}")
+            require(least - error <= cost <= most + error, f"the grant reports {least}, and the observer {cost:.4f}")
         if self.plot.kind == "Job":
             require(self.admin.get(self.work)["spec"]["parallelism"] == self.size, "the Job has lost its size")
 

@@ -22,7 +22,7 @@ NODE_CLASS = {"group": "karpenter.kwok.sh", "kind": "KWOKNodeClass", "name": "gp
 
 def node(name, labels):
     status = {"capacity": RESOURCES, "allocatable": RESOURCES}
-    return make("Node", name, metadata={"labels": LABELS | labels}, status=status)
+    return make("Node", name, metadata={"labels": LABELS | labels | {"kubernetes.io/hostname": name}}, status=status)
 
 
 def requirements(labels):
@@ -34,6 +34,11 @@ def node_pool(name):
     template = {"metadata": {"labels": {"fleet": name}}, "spec": spec}
     disruption = {"consolidationPolicy": "WhenEmpty", "consolidateAfter": "10s"}
     return make("NodePool", name, spec={"template": template, "disruption": disruption})
+
+
+def room_of(pod):
+    """In eighths of a node."""
+    return 8 if "affinity" in pod["spec"] else max(1, gpus_of(pod))
 
 
 class Kubelets:
@@ -104,7 +109,7 @@ class KarpenterStandIn:
             own = [claim for claim in claims if claim["metadata"]["labels"]["karpenter.sh/nodepool"] == name]
             pods = self.observer.pods.all(labels["fleet"])
             pods = [pod for pod in pods if pod["spec"]["nodeSelector"]["fleet"] == labels["fleet"]]
-            wanted = spec.get("replicas", -(-sum(map(gpus_of, pods)) // 8))
+            wanted = spec.get("replicas", -(-sum(map(room_of, pods)) // 8))
             if len(own) < min(wanted, int(spec.get("limits", {}).get("nodes", wanted))):
                 self.launch(f"{name}-{next(self.numbers)}", labels)
             ready = condition("Ready") | {"observedGeneration": pool["metadata"]["generation"]}

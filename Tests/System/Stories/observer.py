@@ -19,14 +19,24 @@ class Life:
 
 
 def gpus_of(pod):
-    return int(pod["spec"]["containers"][0]["resources"]["limits"]["nvidia.com/gpu"])
+    return int(pod["spec"]["containers"][0]["resources"]["limits"].get("nvidia.com/gpu", 0))
+
+
+def cost_of(lives):
+    return sum(((life.gone or time.time()) - life.bound) * life.gpus for life in lives) * GPU_HOURLY / 3600
 
 
 class Observer:
     def __init__(self, client):
-        self.lives = {}
+        self.lives, self.machines = {}, {}
         self.pods = Watch(client, "Pod", self.note)
-        self.nodes = Watch(client, "Node")
+        self.nodes = Watch(client, "Node", self.note_node)
+
+    def note_node(self, node, is_gone):
+        new = Life(node["metadata"]["labels"].get("fleet"), "node", 8, bound=time.time())
+        life = self.machines.setdefault(node["metadata"]["uid"], new)
+        if is_gone:
+            life.gone = time.time()
 
     def note(self, pod, is_gone):
         metadata, now = pod["metadata"], time.time()
@@ -49,8 +59,13 @@ class Observer:
         return sum(bool(life.bound) and not life.deleted for life in self.of(namespace, role))
 
     def cost(self, namespace):
-        bound = [life for life in self.of(namespace) if life.bound]
-        return sum(((life.gone or time.time()) - life.bound) * life.gpus for life in bound) * GPU_HOURLY / 3600
+        return cost_of(life for life in self.of(namespace) if life.bound)
+
+    def machines_of(self, fleet):
+        return [life for life in list(self.machines.values()) if life.namespace == fleet]
+
+    def bill(self, fleet):
+        return cost_of(self.machines_of(fleet))
 
     def fleet(self, name):
         return [node for node in self.nodes.all() if node["metadata"]["labels"].get("fleet") == name]

@@ -49,6 +49,7 @@ NAMED = {
     "emergency": Plot("emergency", "Deployment"),
     "rights": Plot("rights", ""),
     "moved-job": Plot("pool", "Job"),
+    **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
 }
 
 
@@ -60,7 +61,7 @@ def draw(seed):
     people = ["", "", "halt", "remove-agent", "keep"] + (["lower", "raise", "sync"] if kind in SCALABLE else [])
     people += ["rewrite"] if kind == "Deployment" and not is_added else []
     person = "" if end == "emergency" else chance.choice(people)
-    neighbors = ["budget", "karpenter"] + (["limits"] if kind != "Pod" else [])
+    neighbors = ["budget", "karpenter", "limits"]
     neighbors += ["queue", "queue"] if "Job" in kind else []
     if person not in TAKEOVERS:
         neighbors += ["crash"] + (["reloader"] if kind == "Deployment" else [])

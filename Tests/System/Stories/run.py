@@ -12,6 +12,7 @@ from pathlib import Path
 
 from api import Failure, crashes
 from ends import EndStory
+from grants import GrantStory
 from plots import NAMED, draw
 from pools import MovedJobStory
 from rights import RightsStory
@@ -25,7 +26,8 @@ SPACING, UPTIME = 2, 100
 def tell(world, name, not_before):
     time.sleep(max(0, not_before - time.time()))
     plot = NAMED.get(name) or draw(int(name))
-    story = {"pool": MovedJobStory, "rights": RightsStory}.get(plot.end, EndStory)(world, f"story-{name}", plot)
+    kinds = {"pool": MovedJobStory, "rights": RightsStory, "grant": GrantStory}
+    story = kinds.get(plot.end, EndStory)(world, f"story-{name}", plot)
     try:
         story.set_up()
         story.tell()

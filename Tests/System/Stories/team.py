@@ -10,13 +10,13 @@ GRACE = 5
 
 
 def patiently(send):
-    """Repeats a write while the controller restarts, or while a new role or agent is unknown."""
+    """Repeats a write during a restart, while a new role or agent is unknown, or a deleted policy holds it."""
     end = time.time() + 90
     while True:
         try:
             return send()
         except Refusal as refusal:
-            causes = r"cannot \w+ resource|no admitted AgentConfig|webhook did not answer"
+            causes = r"cannot \w+ resource|no admitted AgentConfig|webhook did not answer|still applies until"
             passes = refusal.code >= 500 or re.search(causes, str(refusal))
             if not passes or time.time() > end:
                 raise
@@ -57,6 +57,8 @@ class Team:
 
     def workload(self, kind, role="work", size=2, gpus=1, fleet="fixed"):
         labels, limits = {"role": role}, {"cpu": "1", "memory": "1Gi", "nvidia.com/gpu": str(gpus)}
+        if not gpus:
+            del limits["nvidia.com/gpu"]
         pod = {
             "nodeSelector": {"fleet": fleet},
             "terminationGracePeriodSeconds": GRACE,
@@ -95,7 +97,7 @@ class Team:
         self.admit(task)
         return task
 
-    def admit(self, item):
+    def admit(self, item, *terms):
         def is_admitted():
             live = self.admin.get(item)
             status = live.get("status", {})
@@ -105,7 +107,7 @@ class Team:
             if status.get("needs") and "plan" in status:
                 address = f"{item['kind'].lower()}/{item['metadata']['name']}"
                 self.interlock(
-                    "approve", address, "-m", "go", "--yes", "--digest", status["plan"]["digest"], check=False
+                    "approve", address, "-m", "go", "--yes", "--digest", status["plan"]["digest"], *terms, check=False
                 )
             return status.get("admission") or status.get("admitted")
 

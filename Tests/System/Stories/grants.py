@@ -1,0 +1,163 @@
+"""An agent that takes no care to stay within its grant."""
+
+import re
+import time
+
+from api import Failure, Refusal, make, require, until
+from ends import EndStory
+from machines import node_pool
+from team import patiently
+
+
+class GrantStory(EndStory):
+    def tell(self):
+        getattr(self, self.plot.kind.replace("-", "_"))()
+
+    def begin(self, gpus, budget="100"):
+        self.grant = self.request("grant", grant={"duration": "1h", "gpus": gpus, "budget": budget})
+
+    def named(self, kind, name, **details):
+        item = self.workload(kind, **{"size": 1} | details)
+        item["metadata"]["name"] = name
+        return item
+
+    def passes(self, item):
+        return patiently(lambda: self.agent.create(item))
+
+    def refused(self, send, words):
+        """Returns the name of the task that waits, if there is one."""
+        try:
+            patiently(send)
+        except Refusal as refusal:
+            require(words in str(refusal), f"expected {words!r} in: {refusal}")
+            return "".join(re.findall(r"interlock wait (\S+)", str(refusal)))
+        raise Failure(f"a write passed that should have been refused with {words!r}")
+
+    def revoke(self, size):
+        self.size = size
+        self.expect_running()
+        self.expect_gone(until("the grant is revoked", self.revoked_at, every=2))
+
+    def careless(self):
+        self.begin(gpus=6)
+        self.passes(self.workload("Deployment", "cache", size=1, gpus=0))
+        self.passes(self.named("Deployment", "server"))
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
+        scaler = make("HorizontalPodAutoscaler", "server", self.name, spec={"scaleTargetRef": target, "maxReplicas": 9})
+        self.refused(lambda: self.agent.create(scaler), "would have 9 GPUs")
+        self.passes(scaler | {"spec": scaler["spec"] | {"minReplicas": 2, "maxReplicas": 2}})
+        spec = self.workload("Deployment", size=1)["spec"]
+        spec["template"]["metadata"]["labels"]["by"] = "task"
+        task = self.request("more", changes=[{"name": "more", "target": target | {"name": "by-task"}, "spec": spec}])
+        require(self.status(task)["verdict"]["decision"] == "Allow", "a task within the grant needed a person")
+        job, spec = {"apiVersion": "batch/v1", "kind": "Job"}, self.workload("Job", size=1)["spec"]
+        steps = [
+            {"name": name, "operation": "Run", "target": job | {"name": name}, "spec": spec} for name in ("one", "two")
+        ]
+        series = self.request("steps", changes=steps)
+        first, second, wider = (self.named("Job", name) for name in ("first", "second", "wider"))
+        for job, capability in [(first, "IPC_LOCK"), (second, "IPC_LOCK"), (wider, "SYS_ADMIN")]:
+            job["spec"]["template"]["spec"]["containers"][0]["securityContext"] = {
+                "capabilities": {"add": [capability]}
+            }
+        self.write(lambda: self.agent.create(first))
+        self.refused(lambda: self.agent.create(wider), "SYS_ADMIN")
+        self.passes(second)
+        self.revoke(size=6)
+        until("the task names the cause", lambda: "was revoked" in self.status(series)["message"])
+        until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
+        patiently(lambda: self.agent.delete(self.grant))
+        late = self.named("Job", "late")
+        late["spec"]["activeDeadlineSeconds"] = 60
+        self.refused(lambda: self.agent.create(late), "leaves grant")
+        require(self.observer.running(self.name, "cache"), "the grant stopped work that did not need it")
+
+    def orphans(self):
+        self.begin(gpus=8)
+        schedule = self.named("CronJob", "nightly")
+        schedule["spec"]["schedule"] = "0 0 29 2 *"
+        uid = self.passes(schedule)["metadata"]["uid"]
+        owner = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly", "uid": uid, "controller": True}
+        manual, owners = self.named("Job", "manual"), [self.named("Job", "train"), self.named("Deployment", "server")]
+        manual["metadata"]["ownerReferences"] = [owner]
+        for item in [manual, *owners]:
+            self.passes(item)
+        self.expect_running()
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server"))
+        pod = make("Pod", pod["metadata"]["name"], self.name)
+        self.write(lambda: self.agent.patch(pod, {"metadata": {"labels": {"pod-template-hash": "debug"}}}))
+        for item in owners:
+            self.write(lambda item=item: self.agent.delete(item, propagationPolicy="Orphan"))
+        self.revoke(size=4)
+
+    def backlog(self):
+        self.world.kueue.add_default_queue(self.name)
+        self.begin(gpus=2)
+        jobs = [self.named("Job", f"trial-{number}", gpus=2) for number in range(3)]
+        for job in jobs:
+            job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"], job["spec"]["suspend"] = "default", True
+            self.passes(job)
+
+        def is_alone(number):
+            return [
+                item["metadata"]["name"][:7]
+                for item in self.observer.pods.all(self.name)
+                if item["metadata"]["labels"]["role"] == "work"
+            ] == [f"trial-{number}"]
+
+        def has_paused():
+            workloads = self.admin.send("GET", self.admin.collection("Workload", self.name))["items"]
+            return sum(not item["spec"]["active"] for item in workloads) == 2
+
+        until("two Jobs are inactive", has_paused)
+        until("the grant says so", lambda: self.status(self.grant)["grant"].get("queued") == 2)
+        until("only the first Job runs", lambda: is_alone(0))
+        self.expect_steady(time.time() + 10, lambda: is_alone(0), "the queue has exceeded the grant")
+        patiently(lambda: self.agent.delete(jobs[0]))
+        until("the second Job has its turn", lambda: is_alone(1))
+        self.revoke(size=1)
+
+    def one_action(self):
+        self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"allow": [{"kinds": ["Deployment.apps"]}]}})
+        self.work, self.size = self.workload("Deployment", size=1, gpus=0), 1
+        self.person.create(self.work)
+
+        def scale(replicas):
+            return lambda: self.agent.patch(self.work, {"spec": {"replicas": replicas}}, "/scale")
+
+        task = make("AgentTask", self.refused(scale(3), "interlock wait"), self.name)
+        self.admit(task, "--for", "2h", "--actions-only")
+        for replicas in 3, 2:
+            patiently(scale(replicas))
+        self.refused(scale(4), "1 to 3 replicas")
+        self.refused(lambda: self.agent.create(self.workload("Deployment", "cache", gpus=0)), "only Scale")
+        self.note = "only scaling passed"
+
+    def sweep(self):
+        """Small Jobs share one node, so they fit an hourly limit that has room for only one."""
+        # The quota keeps the Jobs without pods, so that each has the estimate of a whole node.
+        self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"pods": "1"}}))
+        self.create(node_pool(self.name))
+        limit = {"match": {"namespaces": [self.name]}, "budget": {"currency": "USD", "maxHourly": "70"}}
+        self.create(make("GuardPolicy", f"{self.name}-money", spec=limit))
+        self.begin(gpus=9, budget="20")
+        for name in "first", "second":
+            self.passes(self.named("Job", name, gpus=4, fleet=self.name))
+        self.refused(lambda: self.agent.create(self.named("Job", "third", fleet=self.name)), "maxHourly")
+        self.note = "only the Job for a second node was denied"
+
+    def from_zero(self):
+        self.create(node_pool(self.name))
+        self.begin(gpus=4, budget="2")
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"role": "work"}}}
+        apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+        slow = self.named("Job", "slow", size=4, fleet=self.name)
+        slow["spec"]["template"]["spec"] |= {"affinity": apart, "terminationGracePeriodSeconds": 600}
+        self.refused(lambda: self.agent.create(slow), "after the end")
+        for name, size, gpus in [("train", 2, 1), ("prepare", 1, 0)]:
+            job = self.named("Job", name, size=size, gpus=gpus, fleet=self.name)
+            job["spec"]["template"]["spec"]["affinity"] = apart
+            self.passes(job)
+        until("the money is spent", lambda: self.cost() >= 2, 240)
+        self.expect_gone(time.time())
+        self.expect_bill(self.status(self.grant)["plan"]["cost"])
