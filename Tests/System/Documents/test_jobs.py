@@ -45,7 +45,7 @@ JOBS = {
         ("phone .* approve", 0, "Restart Deployment web"),
         ("agent rollout restart", 0, "restarted"),
         ("agent rollout restart", *WAITS),
-        ("phone .* grant for=2h", *RUNS),
+        ("phone .* grant actions=2h", *RUNS),
         ("agent rollout restart", 0, "under grant.*restarted"),
         ("agent rollout restart", 0, "under grant.*restarted"),
         ("agent scale", *WAITS),

@@ -123,7 +123,10 @@ struct CheckWorkloadTests {
 
             """
         #expect(report(workload).changes.last?.plan?.cost?.hourlyDelta == Money(8))
-        #expect(report(workload + object).changes.last?.plan?.cost?.hourlyDelta == Money(2))
+        // A NodePool launches a whole node of four GPUs.
+        #expect(
+            report(workload + object).changes.last?.plan?.cost?.hourlyDelta
+                == Money(object.contains("NodePool") ? 4 : 2))
     }
 
     @Test("a manifest of a kind that a policy names is judged, with its autoscaler, and is not reported as skipped")
