@@ -42,7 +42,8 @@ struct LateSignatureTests {
             """
         let checked = try await BoundedProgram(
             path: "/bin/sh", arguments: ["-c", commands], environment: ["PATH": "/usr/bin:/bin"],
-            timeLimit: .seconds(60), outputLimit: 1 << 20, errorLimit: 1 << 16
+            // Only against a hang. Other tests can keep all threads of this process busy for minutes.
+            timeLimit: .seconds(1_800), outputLimit: 1 << 20, errorLimit: 1 << 16
         ).run()
         let lines = String(decoding: checked.output, as: UTF8.self).split(separator: "\n")
         #expect(checked.ending == .exited(0) && lines.count { $0.hasSuffix(": OK") } == 5, "\(lines)")

@@ -98,7 +98,8 @@ struct ReadingTests {
     private func shell(_ commands: String) async throws -> BoundedProgram.Outcome {
         try await BoundedProgram(
             path: "/bin/sh", arguments: ["-c", commands], environment: ["PATH": "/usr/bin:/bin"],
-            timeLimit: .seconds(60), outputLimit: 1 << 20, errorLimit: 1 << 16
+            // Only against a hang. Other tests can keep all threads of this process busy for minutes.
+            timeLimit: .seconds(1_800), outputLimit: 1 << 20, errorLimit: 1 << 16
         ).run()
     }
 }
