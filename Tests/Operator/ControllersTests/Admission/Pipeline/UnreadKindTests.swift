@@ -256,7 +256,10 @@ struct UnreadKindTests {
             SpendMeter.spent(ledger)
                 == ExactAmount(hourly: rate, count: 2, seconds: (now - grant.from).components.seconds),
             row)
-        #expect(ledger.accounts.allSatisfy { $0.agent == stage.scenario.agent && $0.isAssumed == nil }, row)
+        #expect(
+            ledger.accounts.allSatisfy {
+                $0.agent == ($0.task == "sweep" ? "researcher" : stage.scenario.agent) && $0.isAssumed == nil
+            }, row)
     }
 
     /// The controller does the same by itself, but an undecided reconcile leaves nothing that a test could wait for.
