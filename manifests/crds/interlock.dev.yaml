@@ -147,13 +147,15 @@ spec:
                           type: string
                           minLength: 1
                           maxLength: 253
-                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          pattern: ^[^/%\x00-\x1f\x7f]+$
                       required:
                       - kind
                       - name
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                         message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
+                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                        message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                     operation:
                       description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                       type: string
@@ -374,13 +376,15 @@ spec:
                           type: string
                           minLength: 1
                           maxLength: 253
-                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          pattern: ^[^/%\x00-\x1f\x7f]+$
                       required:
                       - kind
                       - name
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                         message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
+                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                        message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                     verb:
                       description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                       type: string
@@ -4429,6 +4433,7 @@ spec:
                         - Create
                         - Cleanup
                         - Revert
+                        - Repair
                         - Exec
                         - SetValue
                         - DeletePod
@@ -13835,6 +13840,9 @@ spec:
                       description: 'Under a grant: the termination grace period of its pods.'
                       type: integer
                       format: int64
+                    formerOwner:
+                      description: Controller that a relabeled object may have left. If it has not, the entry is dropped.
+                      type: string
                     currency:
                       description: Currency of that cost.
                       type: string
@@ -13971,6 +13979,7 @@ spec:
                       - Create
                       - Cleanup
                       - Revert
+                      - Repair
                       - Exec
                       - SetValue
                       - DeletePod
@@ -14345,13 +14354,15 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 253
-                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  pattern: ^[^/%\x00-\x1f\x7f]+$
                               required:
                               - kind
                               - name
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                                 message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
+                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                             operation:
                               description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                               type: string
@@ -14572,13 +14583,15 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 253
-                                  pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                  pattern: ^[^/%\x00-\x1f\x7f]+$
                               required:
                               - kind
                               - name
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                                 message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
+                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                             verb:
                               description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                               type: string
@@ -15204,6 +15217,7 @@ spec:
                               - Create
                               - Cleanup
                               - Revert
+                              - Repair
                               - Exec
                               - SetValue
                               - DeletePod

@@ -183,6 +183,30 @@ Direct writes:
 - what: changed objects in one `interlock submit`
   source: [RequestedWrite.swift, 'maximumInTask: Int = ']
   past: error
+- what: changed objects and hooks in a Helm command
+  source: [RequestedWrite.swift, 'maximumInTask: Int = ']
+  past: its objects are judged one at a time
+- what: size of a Helm release record, uncompressed
+  source: [Helm/HelmRelease.swift, 'maximumBytes: Int = ']
+  unit: bytes
+  past: its objects are judged one at a time
+- what: objects in a Helm release
+  source: [HelmDocument.swift, 'maximumInManifest: Int = ']
+  past: its objects are judged one at a time
+- what: size of one changed object of a Helm release
+  source: [HelmDocument.swift, 'bytes.count <= ']
+  unit: bytes
+  past: its objects are judged one at a time
+- what: values in a Helm record, or in the objects that differ between two revisions
+  source: [HelmDocument.swift, 'maximumValues: Int = ']
+  past: its objects are judged one at a time
+- what: time to plan a Helm command
+  source: [WriteJudge+Helm.swift, 'planningTime: Duration = .seconds(']
+  unit: seconds
+  past: its objects are judged one at a time
+- what: Helm commands that are planned at a time, each in another namespace
+  source: [HelmCommands.swift, 'concurrentPlans: Int = ']
+  past: others wait, within their time to plan
 - what: time for which an approver's denial also applies to the same write
   source: [WriteJudge+Approvals.swift, 'denialTime: Duration = .seconds(']
   unit: seconds

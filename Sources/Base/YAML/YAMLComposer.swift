@@ -147,7 +147,7 @@ struct YAMLComposer: ~Copyable {
                 continue
             }
             let key = try key(event)
-            if let first = mapping.explicitPosition(of: key) {
+            if !limits.allowsDuplicateKeys, let first = mapping.explicitPosition(of: key) {
                 throw error("the key \"\(key)\" occurs twice in this mapping, first at \(first)", at: event.position)
             }
             let value = try events.next()

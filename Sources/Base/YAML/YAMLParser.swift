@@ -9,6 +9,8 @@ public struct YAMLLimits: Sendable {
     public var maximumDepth: Int
     /// How many bytes of JSON aliases and merges may add to one text.
     public var maximumExpansion: Int
+    /// Whether a mapping may have a key twice. The last value then wins, as in Helm.
+    package var allowsDuplicateKeys: Bool = false
 
     public init(maximumBytes: Int = 3 << 20, maximumDepth: Int = 256, maximumExpansion: Int = 1 << 20) {
         self.maximumBytes = maximumBytes

@@ -72,6 +72,8 @@ package struct FindingSentence: Sendable {
                 + earlierSize(from, within: window, reaching: to, at: time)
         case .scaleHistoryIncomplete(let target, let window):
             "\(target) was scaled so often within \(window) that its smallest size is unknown, so \(bound) cannot be checked; try again after a period without changes"
+        case .surgeExceedsGPUs(let added, let limit, let name):
+            "the rollout starts new pods before it stops old ones, and their GPUs (\(added)) can exceed the limit of \(limit) in policy \(name); with maxSurge 0, it needs no more GPUs"
         case .tooManyGPUs(let scope, let before, let found, let limit):
             "\(found) GPUs in \(scope) exceed \(set(limit)); before the change, the total is \(before)"
         case .jobHasTooManyGPUs(let target, let found, let limit): "\(found) GPUs of \(target) exceed \(set(limit))"

@@ -114,6 +114,7 @@ struct FindingTests {
             until: Timestamp(seconds: 1_798_000_000)),
         .grantNotApplicable(cause: "it covers no DaemonSet"),
         .outsideOfGrant(grant: "sweep", until: Timestamp(seconds: 1_798_000_000)),
+        .surgeExceedsGPUs(added: 8, limit: 16, policy: "shop"),
     ]
 
     private static func text(of path: String) throws -> String {

@@ -62,6 +62,12 @@ spec:
       request.resource.group == '' && request.resource.resource == 'secrets' && request.operation != 'DELETE'
       && request.namespace == 'interlock-system' && object.metadata.name == 'interlock-webhook-generated'
       && dyn(object).type == 'kubernetes.io/tls' && !has(object.metadata.annotations)
+  # An old revision that Helm has deleted before its command was refused. Only `agent onboard --helm` grants the permission.
+  - name: isPrunedRevision
+    expression: |-
+      request.resource.group == '' && request.resource.resource == 'secrets' && request.operation == 'CREATE'
+      && dyn(object).?type.orValue('') == 'helm.sh/release.v1' && object.metadata.name.startsWith('sh.helm.release.v1.')
+      && object.metadata.?labels.?status.orValue('') in ['superseded', 'failed'] && !has(object.metadata.annotations)
   - name: isOwnConfiguration
     expression: |-
       request.resource.group == 'admissionregistration.k8s.io' && request.operation == 'UPDATE'
@@ -83,7 +89,7 @@ spec:
         && (w.clientConfig.?service.?path == o.clientConfig.?service.?path
           || (w.name == 'proof.interlock.dev' && w.clientConfig.?service.?path.orValue('').matches('^/proof/[0-9a-f]{40}$')))))
   validations:
-  - expression: variables.isOwnCertificate || (variables.isOwnConfiguration && variables.changesOnlyTrust)
+  - expression: variables.isOwnCertificate || variables.isPrunedRevision || (variables.isOwnConfiguration && variables.changesOnlyTrust)
     message: Interlock may never write this kind, because it protects the cluster
     messageExpression: |-
       'Interlock may never write ' + request.resource.resource + ', because they protect the cluster; a person has to change them'

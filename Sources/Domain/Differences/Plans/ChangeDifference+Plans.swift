@@ -71,7 +71,7 @@ extension ChangeDifference {
 
     private static func lines(of content: [Comparison], in planned: PlannedChange) -> [Line] {
         let members = content.map { comparison in
-            let marked = planned.operation == .run ? JobDefaults.marked(in: comparison) : comparison
+            let marked = planned.operation == .run ? ServerDefaults.ofTaskJob.marked(in: comparison) : comparison
             return Comparison.Member(key: planned.kind.contentField, value: marked.with(planned.impliedReplicas))
         }
         return LineWriter.lines(of: [.object(members, .same)])

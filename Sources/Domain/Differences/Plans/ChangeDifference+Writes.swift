@@ -11,16 +11,22 @@ extension ChangeDifference {
         let stored = sources.task?["writes"]?.arrayValue?.first { $0["name"] == .string(planned.name) }.flatMap {
             try? RequestedWrite(json: $0)
         }
-        let opened = stored?.opened(with: sources.object ?? sources.keyHolder)
-        if let opened, let write = try? ObjectWrite(opened, on: sources.object), write.isPlanned(as: planned) {
-            self.init(change: planned.name, before: write.before.map(Self.tidied), after: write.after.map(Self.tidied))
+        let opened = stored?.opened(
+            with: stored?.createsHook == true ? sources.keyHolder : sources.object ?? sources.keyHolder)
+        if let opened, let write = try? ObjectWrite(opened, on: opened.createsHook ? nil : sources.object),
+            write.isPlanned(as: planned)
+        {
+            self.init(
+                change: planned.name,
+                lines: Self.lines(
+                    ofWrite: Comparison.of(write.before.map(Self.tidied), write.after.map(Self.tidied)), planned))
             return
         }
         let known = PlanFields(planned, sources)
         let mark: Line.Mark = planned.operation == .delete ? .removed : planned.uid == nil ? .added : .same
         let tree = FieldTree(known.fields, depth: 0, requested: nil)
         let shown = known.fields.isEmpty ? [] : tree.comparisons(mark, isComplete: known.omitted == 0)
-        self.init(change: planned.name, lines: LineWriter.lines(of: shown))
+        self.init(change: planned.name, lines: Self.lines(ofWrite: shown, planned))
         let isSealed = stored?.sealed != nil
         let patch: JSONValue? =
             isSealed && known.requested != nil ? opened.map { .array($0.patch.map(JSONValue.object)) } : known.requested
@@ -37,6 +43,11 @@ extension ChangeDifference {
             "the task or \(planned.kind.name) \(planned.target) has changed since this plan was made"
         let isWithheld = isSealed && opened == nil && !isOutdated
         gap = (isVerified ? gaps.ofBefore : isWithheld ? gaps.ofSealed : missing).map { TerminalText.line($0) }
+    }
+
+    private static func lines(ofWrite content: [Comparison], _ planned: PlannedChange) -> [Line] {
+        LineWriter.lines(
+            of: planned.verb == .create ? content.map { ServerDefaults(for: planned.kind).removed(from: $0) } : content)
     }
 
     /// Without the empty lists and maps that every object has for the gate.

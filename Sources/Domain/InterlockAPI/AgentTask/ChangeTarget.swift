@@ -46,13 +46,19 @@ public struct ChangeTarget: SchemaObject {
             .minimumLength(1), .maximumLength(63)),
         .required(
             "name", \.name, "Name of the target, in the task's namespace.", .minimumLength(1), .maximumLength(253),
-            .pattern(#"^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"#)),
+            .pattern(#"^[^/%\x00-\x1f\x7f]+$"#)),
     ]
 
     public static let rules: [SchemaRule] = [
         SchemaRule(
             "has(self.apiVersion) || self.kind in ['\(TargetKind.inClusters.map(\.name).joined(separator: "', '"))']",
             message: "kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1"
-        )
+        ),
+        // For these kinds, Kubernetes accepts any name that fits into a path, such as `web:leaderelection`.
+        SchemaRule(
+            "self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",
+            message:
+                "name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit"
+        ),
     ]
 }

@@ -14,6 +14,8 @@ package enum AllowedAction: String, SchemaEnum {
     case cleanup = "Cleanup"
     /// Stops what the requester has recently created, or reverses its own recent change.
     case revert = "Revert"
+    /// Moves a workload without a ready pod, runs a CronJob's unchanged template, or returns to the last ready revision.
+    case repair = "Repair"
     case exec = "Exec"
     /// Sets or removes one of the allowance's `values`.
     case setValue = "SetValue"

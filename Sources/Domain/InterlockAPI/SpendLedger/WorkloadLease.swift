@@ -19,6 +19,7 @@ package struct WorkloadLease: SchemaObject {
     package var endsWithTask: Bool?
     package var grant: String?
     package var writer: String?
+    package var formerOwner: String?
     package var isQueued: Bool?
     package var isHeld: Bool?
     package var policy: String?
@@ -99,6 +100,9 @@ package struct WorkloadLease: SchemaObject {
         .optional(
             "hourly", \.hourly, "Measured hourly cost of the pods that the end takes back. Omitted if it is unknown."),
         .optional("graceSeconds", \.graceSeconds, "Under a grant: the termination grace period of its pods."),
+        .optional(
+            "formerOwner", \.formerOwner,
+            "Controller that a relabeled object may have left. If it has not, the entry is dropped."),
         .optional("currency", \.currency, "Currency of that cost."),
         .optional("foreign", \.isForeign, "Whether somebody has taken the workload over, or had it before."),
         .optional("message", \.message, "What Interlock did at the end, or why it cannot end the workload now."),

@@ -11,6 +11,16 @@ package enum ObjectName {
         "\"\(TerminalText.line(name, limit: 100))\" is not a valid object name; use only the name, without a namespace"
     }
 
+    /// The same text if a task's name can begin with it, or else its letters and digits.
+    package static func stem(of text: String) -> String {
+        if text.allSatisfy({ $0.isASCII && ($0.isLowercase || $0.isNumber || ".-".contains($0)) }),
+            !["..", ".-", "-."].contains(where: { text.contains($0) })
+        {
+            return text
+        }
+        return text.lowercased().split { !$0.isASCII || !($0.isLetter || $0.isNumber) }.joined(separator: "-")
+    }
+
     /// A name of at most 63 characters that begins like `name`.
     package static func derived(from name: String, suffix: Substring) -> String {
         var beginning = name.prefix(50)

@@ -28,7 +28,7 @@ package enum ObjectReadiness {
     }
 
     /// Why pods of a workload do not run; nil if none has a known problem.
-    package static func cause(in pods: [PodState]) -> String? {
+    package static func cause(in pods: [PodView]) -> String? {
         let stuck = pods.filter { !$0.isReady && $0.problem != nil }.sorted { $0.name < $1.name }
         guard let first = stuck.first, let problem = first.problem else { return nil }
         let others = stuck.count == 1 ? "is" : "and \(stuck.count - 1) more are"

@@ -64,11 +64,15 @@ extension TargetPlanner {
     package func indirectChanges(of change: TargetChange) throws -> [TargetChange] {
         let all = ActedTarget.all(of: change, source.policies.workloadKinds)
         // Skip protected targets: the gate denies them, and the controller may not even be allowed to read them.
-        return try all.filter { $0.protection(from: change) == nil }.map { acted in
+        return try all.filter { $0.protection(from: change) == nil }.compactMap { acted in
             guard ObjectName.isPossible(acted.target.name) else {
                 throw UnavailableTarget(message: ObjectName.problem(with: acted.target.name))
             }
-            let live = try source.object(acted.target)
+            // A reference to a misspelled kind must not prevent its own repair.
+            let live: JSONValue?
+            do { live = try source.object(acted.target) } catch is UnavailableTarget where acted.isReleased {
+                return nil
+            }
             var indirect = acted.change(by: change, live: live)
             // It may be created later, with any labels.
             if live == nil { indirect.unprovenLabels.others = "\(acted.target.title) does not exist" }

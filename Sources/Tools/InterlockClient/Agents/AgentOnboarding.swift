@@ -153,7 +153,8 @@ package struct AgentOnboarding: Sendable {
                     - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], \(verbs)}
                     - {apiGroups: [batch], resources: [jobs, cronjobs], \(verbs)}
                     - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], \(verbs)}
-                    - {apiGroups: [networking.k8s.io], resources: [ingresses], \(verbs)}
+                    - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], \(verbs)}
+                    - {apiGroups: [policy], resources: [poddisruptionbudgets], \(verbs)}
                     - {apiGroups: [""], resources: [configmaps, services], \(verbs)}
                     - {apiGroups: [""], resources: [pods], \(verbs)}
                     """)
@@ -185,17 +186,16 @@ package struct AgentOnboarding: Sendable {
                 """)
             + grant(
                 "releases",
-                "The controller reads the previous release and these objects, to plan a Helm command as a whole.",
+                "The controller reads the previous release and these objects, to plan a Helm command as a whole. It can create no Secret but a revision that a refused command has pruned.",
                 also: controller,
                 rules: """
-                    - {apiGroups: [""], resources: [secrets, serviceaccounts], verbs: [get]}
+                    - {apiGroups: [""], resources: [secrets], verbs: [get, create]}
+                    - {apiGroups: [""], resources: [serviceaccounts], verbs: [get]}
                     - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get]}
                     """)
             + grant(
-                "charts", "Other kinds that most charts contain.", also: controller,
+                "charts", "The volumes of charts.", also: controller,
                 rules: """
-                    - {apiGroups: [policy], resources: [poddisruptionbudgets], \(Self.verbs)}
-                    - {apiGroups: [networking.k8s.io], resources: [networkpolicies], \(Self.verbs)}
                     - {apiGroups: [""], resources: [persistentvolumeclaims], \(Self.verbs)}
                     """)
     }
@@ -250,12 +250,9 @@ package struct AgentOnboarding: Sendable {
             : "# Every write to the kinds below passes and is recorded. `interlock policy suggest` then drafts the list to enforce.\n  enforcement: Audit"
         let others: [String] =
             (allowsNothing ? AllowedAction.create.defaultKinds + (cordons ? [.node] : []) : []).map(\.rawValue) + [
-                "Ingress.networking.k8s.io"
+                "Ingress.networking.k8s.io", "NetworkPolicy.networking.k8s.io", "PodDisruptionBudget.policy",
             ]
-            + (usesHelm
-                ? ["NetworkPolicy.networking.k8s.io", "PodDisruptionBudget.policy", "PersistentVolumeClaim"] : [])
-        let trained: [String] =
-            trains && !usesHelm ? ["PersistentVolumeClaim"] : []
+            + (usesHelm || trains ? ["PersistentVolumeClaim"] : [])
         let charts: String =
             usesHelm
             ? """
@@ -281,6 +278,7 @@ package struct AgentOnboarding: Sendable {
               - actions: [Create]
                 upTo: {dailyTotal: "100", cpus: "64", memory: 256Gi, pods: 50}
               - {actions: [Reconfigure, Label, Cleanup, Revert, PauseRollout, ResumeRollout]}
+              - {actions: [Repair], upTo: {hourly: "50", dailyTotal: "100"}, maxPerHour: 6}
               - {actions: [Restart], maxPerHour: 3}
               - {actions: [SetImage], maxPerHour: 6}
               - {actions: [UndoRollout], maxPerHour: 3}
@@ -300,7 +298,7 @@ package struct AgentOnboarding: Sendable {
               \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
             \(allowsNothing ? "  allow:" : actions)
               # Every change to these kinds requires approval. Writes to kinds that no entry applies to are denied.
-              - {kinds: [\((others + trained).joined(separator: ", "))]}\(charts)\(accounts)
+              - {kinds: [\(others.joined(separator: ", "))]}\(charts)\(accounts)
             """
     }
 }

@@ -61,7 +61,7 @@ enum Diagnosis {
         func count(_ name: String) -> Int64 { deployment.object[path: "status", name]?.integerValue ?? 0 }
         let wanted = deployment.object[path: "spec", "replicas"]?.integerValue ?? 1
         let message = "\(count("readyReplicas")) of \(wanted) pods are ready, with the image \(deployment.image)"
-        let cause = pods.map(PodState.init).lazy.compactMap { pod in pod.problem.map { "; pod \(pod.name): \($0)" } }
+        let cause = pods.map(PodView.init).lazy.compactMap { pod in pod.problem.map { "; pod \(pod.name): \($0)" } }
         let look = "kubectl -n \(namespace) describe pods -l app.kubernetes.io/name=interlock, and read their logs"
         if count("readyReplicas") == 0 {
             let scale = "kubectl -n \(namespace) scale deployment/interlock --replicas 2"

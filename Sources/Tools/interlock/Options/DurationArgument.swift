@@ -21,7 +21,8 @@ struct DurationArgument: ExpressibleByArgument, CustomStringConvertible, Sendabl
     /// For the `transform` of an option, whose error can say what is wrong.
     init(explaining argument: String) throws {
         guard let parsed = Self(argument: argument) else {
-            throw ValidationError("use \(DurationString.form), and at most 366d")
+            throw ValidationError(
+                "use \(DurationString.form); no duration is longer than 366d, and some options allow less")
         }
         self = parsed
     }

@@ -43,6 +43,14 @@ struct LeaseStepTests {
         #expect(world.replicas == 1 && world.lease.overdueAt == nil)
     }
 
+    @Test("a relabeled Job ends by itself only if it has left its owner", arguments: [true, false])
+    func relabeled(hasLeft: Bool) {
+        var world = LeaseWorld(.job)
+        world.lease.formerOwner = "nightly"
+        if !hasLeft { world.live["metadata"]?["ownerReferences"] = [["name": "nightly", "controller": true]] }
+        #expect(world.reachEnd().writes.isEmpty == !hasLeft)
+    }
+
     @Test("the last ready pods of another's workload are not deleted")
     func lastReady() {
         var world = LeaseWorld(lasting: 1)

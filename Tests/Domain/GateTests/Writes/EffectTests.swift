@@ -147,6 +147,24 @@ struct EffectTests {
         try expect(Self.update(labelled, ["replicas": 1]), among: pods + [Self.budget], says: "PodDisruptionBudget web")
     }
 
+    @Test("the deletions of one request, and of concurrent ones, count together")
+    func severalPods() throws {
+        let pods = ["a", "b"].map { Self.pod($0) }
+        let world = try Self.world(pods)
+        let (first, second) = (
+            world.request(ObjectWrite(deleting: pods[0])), world.request(ObjectWrite(deleting: pods[1]))
+        )
+        var both = first
+        both.changes += second.changes
+        both.changes[1].name = "second"
+        let later = second.addingUpStops(after: first.addingUpStops(under: world.policies).stops, under: world.policies)
+            .request
+        #expect(
+            [second, both, later].map { Gate.assess($0, in: world.context).verdict.decision } == [
+                .allow, .requireApproval, .requireApproval,
+            ])
+    }
+
     @Test("a key of a ConfigMap may be changed but not removed, and the summary names its users")
     func keys() throws {
         let old = World.object("ConfigMap", ["data": ["PORT": "1"]])
@@ -163,7 +181,7 @@ struct EffectTests {
     func rollouts() throws {
         #expect(try Self.world().decide(Self.update(World.web(), Self.restart)) == .allow)
         let recreated = World.web(["spec": ["strategy": ["type": "Recreate"]]])
-        try expect(Self.update(recreated, Self.restart), says: "stops its 3 ready pods before a new one starts")
+        try expect(Self.update(recreated, Self.restart), says: "stops its 3 ready pods before a new one is ready")
         #expect(try Self.world().decide(Self.update(recreated, Self.restart, ready: 0)) == .allow)
         try expect(
             Self.update(Self.set(8, gpus: 8), Self.restart, ready: 8), says: "interrupts a run on 8 pods with GPUs")

@@ -74,8 +74,8 @@ struct WriteWorld {
         )
     }
 
-    func request(_ write: ObjectWrite) -> ChangeRequest {
-        var change = write.change(named: "write")
+    func withNeighbors(_ change: TargetChange) -> TargetChange {
+        var change = change
         while let neighbors, let query = policies.openQueries(about: change).first {
             let found = neighbors.filter { object in
                 object["kind"] == .string(query.kind.kind)
@@ -83,7 +83,11 @@ struct WriteWorld {
             }
             change.state.neighbors.answers[query] = isForbidden ? .forbidden : .found(found)
         }
-        var request = Fixture.request([change]) { $0.isWriteWithoutTask = true }
+        return change
+    }
+
+    func request(_ write: ObjectWrite) -> ChangeRequest {
+        var request = Fixture.request([withNeighbors(write.change(named: "write"))]) { $0.isWriteWithoutTask = true }
         if let namespace { (request.namespace, request.requester) = (namespace, "bot") }
         return request
     }

@@ -124,7 +124,7 @@ struct LostWorkTests {
             (Self.pod("p", of: ("StatefulSet", "db")), "StatefulSet db", false), (Self.pod("p"), "Pod p", false),
         ]
         for (pod, title, isWhole) in cases {
-            let owner = WorkOwner(of: pod)
+            let owner = WorkOwner(of: PodView(pod))
             #expect("\(owner.kind) \(owner.name)" == title && owner.stopsAsWhole == isWhole)
         }
     }

@@ -57,6 +57,8 @@ package struct NotReady: Error, Sendable, Hashable, CustomStringConvertible {
     package let description: String
     /// Whether it only waits for a list that is under way.
     package private(set) var isBeingListed: Bool = false
+    /// Whether it waits for an administrator.
+    package private(set) var isForbidden: Bool = false
 
     package init(because reason: String) { description = reason }
 
@@ -65,6 +67,7 @@ package struct NotReady: Error, Sendable, Hashable, CustomStringConvertible {
         guard let first = unread.first(where: { !$0.isBeingListed }) ?? unread.first else { return nil }
         description = "waiting for the \(first.message)"
         isBeingListed = first.isBeingListed
+        isForbidden = first.isForbidden
     }
 }
 

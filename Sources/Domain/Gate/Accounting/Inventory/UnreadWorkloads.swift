@@ -21,6 +21,7 @@ package struct UnreadWorkloads: Sendable, Hashable {
     package var linksPods: Bool = true
     /// Whether a list is under way that has not failed.
     package var isBeingListed: Bool = false
+    package var isForbidden: Bool = false
     /// Nil if nothing has tried to read them yet.
     package var since: Timestamp?
 

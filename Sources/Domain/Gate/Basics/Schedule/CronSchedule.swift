@@ -64,6 +64,14 @@ public struct CronSchedule: Sendable, Hashable {
         "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@hourly": "0 * * * *",
     ]
 
+    /// True only if it has every start of another schedule.
+    func includes(_ other: CronSchedule) -> Bool {
+        (other.needsBothDays || !needsBothDays)
+            && [\CronSchedule.minutes, \.hours, \.days, \.months, \.weekdays].allSatisfy {
+                other[keyPath: $0] & ~self[keyPath: $0] & ($0 == \.weekdays ? 0x7F : .max) == 0
+            }
+    }
+
     /// Whether it starts on this day.
     func matches(day number: Int64) -> Bool {
         let date = CivilDay(number)

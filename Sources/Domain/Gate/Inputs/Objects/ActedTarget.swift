@@ -12,6 +12,8 @@ public struct ActedTarget: Sendable, Hashable {
     private var limitAfter: ClosedRange<Int>?
     /// Whether the actor scales it, and the change may raise its replicas by an amount that no definition describes.
     package let mayGrowWithoutLimit: Bool
+    /// Whether the actor names it only before the change.
+    package let isReleased: Bool
 
     private struct Reference {
         let target: ChangeTarget
@@ -34,7 +36,8 @@ public struct ActedTarget: Sendable, Hashable {
             let scaling = after.first { $0.target == target && $0.isScaled }
             return ActedTarget(
                 target: target, limitBefore: before.first { $0.target == target }?.limit, limitAfter: scaling?.limit,
-                mayGrowWithoutLimit: scaling != nil && scaling?.limit == nil && mayRaise)
+                mayGrowWithoutLimit: scaling != nil && scaling?.limit == nil && mayRaise,
+                isReleased: !after.contains { $0.target == target })
         }
     }
 

@@ -10,6 +10,8 @@ package enum WrittenContent {
     /// `kubectl rollout restart` sets this annotation of the pod template to the present time.
     package static let restartAnnotation: String = "kubectl.kubernetes.io/restartedAt"
 
+    package static let hookAnnotation: String = "helm.sh/hook"
+
     private static let recordedAnnotations: Set<String> = [
         "kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause",
         "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", "meta.helm.sh/release-name",
@@ -102,4 +104,9 @@ package enum WrittenContent {
         content["spec"]?["template"]?["metadata"]?["annotations"]?[restartAnnotation] = time
         return content
     }
+}
+
+extension JSONValue {
+    /// For a whole object.
+    package var isHelmHook: Bool { self[path: "metadata", "annotations", WrittenContent.hookAnnotation] != nil }
 }

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The only way in which a policy that is not enforced lets more through: the direct writes of the agents that it names
@@ -8,6 +9,8 @@ package struct AgentAudit: Sendable, Hashable {
     /// Users and AgentConfigs.
     package let agents: [String]
     package let kinds: [TargetKind]
+    /// The protected kinds that its `spec.allow` opens for Helm charts.
+    private let chartKinds: [TargetKind]
     private let match: PolicyMatch
 
     /// Nil if the policy is enforced, or is only being tried out.
@@ -36,16 +39,27 @@ package struct AgentAudit: Sendable, Hashable {
             ? allowances.openKinds
             : match.kinds.isEmpty ? AllowedAction.create.defaultKinds : match.kinds.filter { !$0.isOwn }
         kinds = isTrial ? [] : open.filter { ProtectedKinds.reason($0) == nil }
+        chartKinds = open.filter { ProtectedKinds.isOpenable($0) && allowances.names($0) }
         guard !kinds.isEmpty else { return nil }
         (policy, self.agents, self.match) = (name, agents, match)
     }
 
     func covers(_ change: TargetChange, of request: ChangeRequest) -> Bool {
-        covers(change.kind, of: request) && match.answer(for: change) == .surely
+        (kinds.contains(change.kind) || isOfChart(change)) && covers(request) && match.answer(for: change) == .surely
     }
 
-    func covers(_ kind: TargetKind, of request: ChangeRequest) -> Bool {
-        request.agent?.isEnabled == true && kinds.contains(kind) && match.answer(for: request) == .surely
+    func covers(_ kind: TargetKind, of request: ChangeRequest) -> Bool { kinds.contains(kind) && covers(request) }
+
+    func covers(_ request: ChangeRequest) -> Bool {
+        request.agent?.isEnabled == true && match.answer(for: request) == .surely
+    }
+
+    /// Most charts have a service account, so an audit that denied it would fail their releases.
+    private func isOfChart(_ change: TargetChange) -> Bool {
+        guard chartKinds.contains(change.kind), let direct = change.direct,
+            !direct.otherFields.contains(where: { $0.to == "kubernetes.io/service-account-token" })
+        else { return false }
+        return direct.verb == .create || change.isHelmHook || change.labels["app.kubernetes.io/managed-by"] == "Helm"
     }
 
     func mayCover(_ kind: TargetKind, in namespace: String) -> Bool {

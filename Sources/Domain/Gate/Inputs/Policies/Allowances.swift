@@ -88,6 +88,7 @@ extension AllowedAction {
         case .setImage, .setResources: return serving + [.cronJob]
         case .reconfigure: return all.filter { $0 != .pod && $0 != .job }
         case .setValue, .label, .create, .revert: return all
+        case .repair: return serving + [.job]
         case .cleanup: return [.pod, .job]
         case .deletePod, .exec: return [.pod]
         case .pauseRollout, .resumeRollout: return [.deployment]

@@ -21,6 +21,15 @@ extension PolicySet {
         request.changes.contains { $0.direct != nil } && audit(of: change, of: request) != nil
     }
 
+    /// Whether an audit covers the requester, and no enforced policy opens a kind to it.
+    package func onlyAudits(_ request: ChangeRequest) -> Bool {
+        policies.contains { $0.audit?.covers(request) == true }
+            && !policies.contains { policy in
+                policy.isEnforced && !policy.allowances.openKinds.isEmpty
+                    && policy.content.match.answer(for: request) == .surely
+            }
+    }
+
     /// An audit never takes a kind back from a policy that already enforces it.
     private func audit(of change: TargetChange, of request: ChangeRequest) -> AgentAudit? {
         let audit: AgentAudit? = policies.lazy.compactMap(\.audit).first { $0.covers(change, of: request) }
@@ -49,7 +58,7 @@ extension PolicySet {
     /// Whether it is worth reading the revisions of the target. A restart alone never is an undo.
     package func mayBeUndo(_ change: TargetChange, in namespace: String) -> Bool {
         guard let before = change.before?["template"], let after = change.after?["template"],
-            allowsUndo(of: change.kind)
+            allows(.undoRollout, on: change.kind)
                 || policies.contains(where: { $0.audit?.mayCover(change.kind, in: namespace) == true })
         else { return false }
         return JSONDifference.between(before: before, after: after).contains {
@@ -57,8 +66,8 @@ extension PolicySet {
         }
     }
 
-    package func allowsUndo(of kind: TargetKind) -> Bool {
-        policies.contains { $0.allowances.entries.contains { $0.applies(.undoRollout, to: kind) } }
+    package func allows(_ action: AllowedAction, on kind: TargetKind) -> Bool {
+        policies.contains { $0.allowances.entries.contains { $0.applies(action, to: kind) } }
     }
 
     /// The same policies as they would be with `enforcement: Enforce`.

@@ -199,6 +199,18 @@ extension TargetChange {
     /// The change of the task that writes it. The name of an indirect change begins with its actor's.
     var stepName: String { String(name.prefix { $0 != "/" }) }
 
+    /// The name of a Role can be any text, and must not pass for a part of a sentence.
+    var shownTarget: String {
+        direct == nil || target.prefix(100).isPlainName && !target.contains(" ")
+            ? target : JSONValue.string(target.shown).text()
+    }
+
+    /// Whether the stored target, or else the new one, is a hook of a Helm release.
+    package var isHelmHook: Bool {
+        (before == nil ? state.annotations : state.annotationsBefore ?? state.annotations)[
+            WrittenContent.hookAnnotation] != nil
+    }
+
     /// Whether it deletes a workload without its pods.
     var isOrphaning: Bool { direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true }
 

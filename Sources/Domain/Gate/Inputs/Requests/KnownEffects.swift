@@ -6,6 +6,17 @@ struct KnownEffects: Sendable, Hashable {
     var isCleanup: Bool
     /// Whether other policies would have read more objects, and may have found more.
     var isPartial: Bool
+    var repair: Repair?
+}
+
+/// The changes that the action `Repair` covers.
+enum Repair: String, Sendable {
+    /// Selects other nodes for a workload that has no ready pod.
+    case move
+    /// Creates a Job from the unchanged template of its CronJob.
+    case run
+    /// Returns from a template that has no ready pod to the last one that had.
+    case revision
 }
 
 struct FoundEffect: Sendable, Hashable {

@@ -14,8 +14,13 @@ package struct Neighbors: Sendable, Hashable {
         }
 
         static let services = Query(kind: ResourceKind(group: "", version: "v1", kind: "Service", plural: "services"))
+        static let jobs = Query(kind: ResourceKind(group: "batch", version: "v1", kind: "Job", plural: "jobs"))
         static let cronJobs = Query(
             kind: ResourceKind(group: "batch", version: "v1", kind: "CronJob", plural: "cronjobs"))
+        static let autoscalers = Query(
+            kind: ResourceKind(
+                group: "autoscaling", version: "v2", kind: "HorizontalPodAutoscaler", plural: "horizontalpodautoscalers"
+            ))
         static let budgets = Query(
             kind: ResourceKind(
                 group: "policy", version: "v1", kind: "PodDisruptionBudget", plural: "poddisruptionbudgets"))

@@ -10,9 +10,13 @@ package struct WorkloadState: Sendable, Hashable {
     /// Nil if the change leaves the labels as they are.
     package var relabeling: Relabeling?
     package var status: JSONValue?
+    /// Whether its controller has seen the present spec.
+    var isStatusCurrent: Bool = true
+    /// Those of its present spec.
+    var replicas: Int?
     /// The kind of the object that controls it, and so restores what a change takes away.
     package var owner: TargetKind?
-    private var ownerName: String?
+    private(set) var ownerName: String?
     /// The objects that its definition refers to, by `Kind/name`. Null for one that may not be read.
     package var references: [String: JSONValue] = [:]
     /// The specs of the ResourceFlavors with accelerators that its queue offers.
@@ -27,6 +31,8 @@ package struct WorkloadState: Sendable, Hashable {
     package var isUndo: Bool = false
 
     package var neighbors: Neighbors = Neighbors()
+    /// Of the earlier changes of its request, and of other requests of the last moments.
+    var otherStops: [PodStop] = []
     /// For a recorded change, instead of its status and its neighbors.
     var knownEffects: KnownEffects?
     var createdAt: Timestamp?
@@ -67,6 +73,8 @@ package struct WorkloadState: Sendable, Hashable {
             annotations[key] = value.stringValue
         }
         status = object["status"]
+        isStatusCurrent = status?["observedGeneration"] == object[path: "metadata", "generation"]
+        replicas = object[path: "spec", "replicas"]?.integerValue.map { Int(min(max(0, $0), 1 << 20)) }
         resourceVersion = object[path: "metadata", "resourceVersion"]?.stringValue
         createdAt = object[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
         managers = ObjectManagers(of: object)

@@ -100,7 +100,8 @@ struct AllowanceBounds {
         let inRequest: Int = request.changes.prefix { $0.name != change.change.name }.count { earlier in
             guard earlier.through == nil, entry.applies(to: earlier.kind) else { return false }
             let found = AllowedAction.all(in: DecodedChange(earlier), under: context.policies).map(\.action)
-            return [.any, .setValue].contains(action) || found.contains(where: entry.allowance.actions.contains)
+            return [.any, .setValue, .repair].contains(action)
+                || found.contains(where: entry.allowance.actions.contains)
         }
         guard inRequest + (own?.count ?? 0) >= limit else { return }
         let name: String = entry.allowance.actions.count == 1 && action != .any ? "\(action.rawValue) " : ""
@@ -156,6 +157,7 @@ struct AllowanceBounds {
             }
             guard new < min(old, least) else { return nil }
             return "scales to \(new) replicas, below the minimum of \(least) \(offer.source("minReplicas"))"
+                + (bounds.minReplicas == nil ? " by default" : "")
         case .setImage:
             let (old, new) = (repository(of: field.from), repository(of: field.to))
             return old.utf8.elementsEqual(new.utf8) || bounds.repositories.matchesName(new)
@@ -166,9 +168,11 @@ struct AllowanceBounds {
                 name == "cpu"
                 ? bounds.upTo?.cpus?.approximate
                 : name == "memory" ? amount(bounds.upTo?.memory.map(JSONValue.string)) : nil
-            // A ceiling counts requests, and says nothing about a decrease, which can get the pods killed.
-            if let ceiling, bounds.maxFactor == nil, let new = amount(field.to), new >= amount(field.from) ?? 0,
-                new <= ceiling || FieldPath(field.path).steps.dropLast().last == "requests"
+            // A ceiling counts requests, and says nothing about a decrease, which can get the pods killed. A first limit is one.
+            let isRequest: Bool = FieldPath(field.path).steps.dropLast().last == "requests"
+            if let ceiling, bounds.maxFactor == nil, let new = amount(field.to),
+                new >= amount(field.from) ?? (isRequest ? 0 : .infinity),
+                new <= ceiling || isRequest
             {
                 return nil
             }

@@ -71,8 +71,10 @@ struct AllowanceReview: Sendable {
         if !reverting.isEmpty, decoded.hasChanges, let record = own.record { records.append(record) }
         // Either action is enough for a deletion, and a cleanup should not use up the rate of the other.
         let isCleanup: Bool = decoded.actions.contains { $0.action == .cleanup } && !offers.listing(.cleanup).isEmpty
+        let repaired: Set<String> = reviewRepair(offers, bounds)
         for (action, fields) in decoded.actions where !isCleanup || action == .cleanup {
-            review(action, fields, offers.listing(action), bounds)
+            let rest: [FieldDifference] = fields.filter { !repaired.contains($0.path) }
+            if repaired.isEmpty || !rest.isEmpty { review(action, rest, offers.listing(action), bounds) }
         }
         if change.through != nil { reviewScaled(offers.listing(.scale).filter(\.entry.isWritten), bounds) }
         if isRenewal { reviewRenewal(offers, bounds) }
@@ -102,6 +104,21 @@ struct AllowanceReview: Sendable {
         choose(among: choices, for: action, fields, bounds)
     }
 
+    /// - Returns: the paths that need no other action.
+    private mutating func reviewRepair(_ offers: [Offer], _ bounds: AllowanceBounds) -> Set<String> {
+        let repairing: [Offer] = offers.listing(.repair)
+        guard !repairing.isEmpty, let fields = bounds.change.repair?.fields(of: bounds.change) else { return [] }
+        // A used-up rate of repairs must not stop what other actions allow.
+        let ordinary: [AllowedAction.Found] = bounds.change.actions.filter { !offers.listing($0.action).isEmpty }
+        if Set(ordinary.flatMap(\.fields).map(\.path)).isSuperset(of: fields.map(\.path)),
+            !repairing.contains(where: { bounds.excess(of: .repair, fields, over: [$0]).reasons.isEmpty })
+        {
+            return []
+        }
+        review(.repair, fields, repairing, bounds)
+        return Set(fields.map(\.path))
+    }
+
     /// More time for a workload passes if starting it now would. The cost of an autoscaler's time is not estimated.
     private mutating func reviewRenewal(_ offers: [Offer], _ bounds: AllowanceBounds) {
         let change: TargetChange = bounds.change.change
@@ -125,7 +142,7 @@ struct AllowanceReview: Sendable {
         let results: [AllowanceBounds.Excess] = choices.map { bounds.excess(of: action, fields, over: $0) }
         let ceilings: [Ceilings] = zip(choices, results).filter { $1.reasons.isEmpty }.flatMap(\.0)
             .compactMap(\.entry.allowance.upTo)
-        if [.scale, .create].contains(action),
+        if [.scale, .create, .repair].contains(action),
             ceilings.contains(where: { $0.hourly != nil || $0.gpus != nil || $0.dailyTotal != nil })
         {
             hasCeiling = true

@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeCore
 
@@ -6,6 +7,8 @@ package struct WorkloadRevisions: Sendable {
     /// The template before the present one. Nil if there is none, or if the present one was restored: returning to a
     /// template that somebody has rolled back is no undo.
     package let previous: JSONValue?
+    /// From the oldest to the newest.
+    private let all: [Revision]
 
     /// The kind that has the revisions of a workload of this kind.
     package static func kind(for workload: String) -> ResourceKind {
@@ -27,17 +30,20 @@ package struct WorkloadRevisions: Sendable {
             template["metadata"]?["labels"]?["pod-template-hash"] = nil
             template["metadata"]?["creationTimestamp"] = nil
             return Revision(
-                number: number, template: template,
+                name: PodView(object).revision ?? EffectSearch.name(of: object), number: number, template: template,
                 created: object[path: "metadata", "creationTimestamp"]?.stringValue ?? "",
                 isReused: object[path: "metadata", "annotations", "deployment.kubernetes.io/revision-history"] != nil)
         }
-        let latest = Array(revisions.sorted { $0.number < $1.number }.suffix(2))
+        all = revisions.sorted { $0.number < $1.number }
+        let latest = Array(all.suffix(2))
         // Kubernetes restores a template by giving its old revision the next number.
         let isRestored = latest.count == 2 && (latest[1].isReused || latest[1].created < latest[0].created)
         previous = latest.count == 2 && !isRestored ? latest[0].template : nil
     }
 
     private struct Revision {
+        /// As in the labels of its pods.
+        let name: String
         let number: Int64
         let template: JSONValue
         /// In RFC 3339 and UTC, which sorts as text.
@@ -45,12 +51,50 @@ package struct WorkloadRevisions: Sendable {
         let isReused: Bool
     }
 
+    var isEmpty: Bool { all.isEmpty }
+
+    /// The revisions whose pods stay as they are under a template.
+    func names(with template: JSONValue?) -> Set<String> {
+        Set(all.filter { Self.paths(from: $0.template, to: template).isEmpty }.map(\.name))
+    }
+
+    package func isPrevious(_ template: JSONValue) -> Bool { previous.map { Self.areAlike($0, template) } ?? false }
+
+    /// Whether a template is the last one that was ready, while the present one is not.
+    ///
+    /// Kubernetes keeps no history of readiness. If no pod and no status shows it, the last different template counts.
+    ///
+    /// - Parameters:
+    ///   - ready: the revisions of the ready pods.
+    ///   - completed: the last revision that a StatefulSet has rolled out in full.
+    func isLastReady(_ template: JSONValue?, insteadOf present: JSONValue?, ready: Set<String>, completed: String?)
+        -> Bool
+    {
+        let others: [Revision] = all.filter { !Self.areAlike($0.template, present) }
+        guard ready.isSubset(of: others.map(\.name)) else { return false }
+        let last: Revision? =
+            others.last { ready.contains($0.name) } ?? others.last { $0.name == completed }
+            ?? (previous == nil ? nil : others.last)
+        return last.map { Self.areAlike($0.template, template) } ?? false
+    }
+
     /// The time of a restart does not count: plans have a placeholder for it.
-    package func isPrevious(_ template: JSONValue) -> Bool {
-        let restart = "/metadata/annotations" + JSONPointer([WrittenContent.restartAnnotation]).description
-        return previous.map { previous in
-            JSONDifference.between(before: previous, after: template)
-                .allSatisfy { $0.path == restart || $0.path == "/metadata/creationTimestamp" }
-        } ?? false
+    private static func areAlike(_ old: JSONValue, _ new: JSONValue?) -> Bool {
+        let restart: String = "/metadata/annotations" + JSONPointer([WrittenContent.restartAnnotation]).description
+        return paths(from: old, to: new).allSatisfy { $0 == restart }
+    }
+
+    private static func paths(from old: JSONValue, to new: JSONValue?) -> [String] {
+        JSONDifference.between(before: old, after: new).map(\.path).filter { $0 != "/metadata/creationTimestamp" }
+    }
+}
+
+extension TargetChange {
+    /// Finds the revisions of the target; nil for a kind that has none. Its labels also find the pods.
+    package var revisionQuery: Neighbors.Query? {
+        guard [.deployment, .statefulSet, .daemonSet].contains(kind), let selector = before?["selector"] else {
+            return nil
+        }
+        return Neighbors.Query(kind: WorkloadRevisions.kind(for: kind.name), labels: selector["matchLabels"].texts)
     }
 }

@@ -45,6 +45,7 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var actions: [AllowedAction.Found] = []
     private(set) var allowances: AllowanceReview = AllowanceReview()
     private var found: [FoundEffect] = []
+    private(set) var repair: Repair?
     /// What it would destroy, interrupt or open, besides its cost.
     private(set) var harms: [PlannedEffect] = []
     /// What `harms` assumes for want of a cluster.
@@ -58,7 +59,7 @@ final class DecodedChange: @unchecked Sendable {
 
     init(_ change: TargetChange) {
         self.change = change
-        title = change.standIn?.title ?? "\(change.kind.name) \(change.target)"
+        title = change.standIn?.title ?? "\(change.kind.name) \(change.shownTarget)"
         content = Self.content(of: change, title: title)
         let after = change.operation == .delete ? nil : change.after
         pods = change.kind.isOwn ? nil : ObjectPods(in: after, of: change.kind)
@@ -81,9 +82,9 @@ final class DecodedChange: @unchecked Sendable {
         workload = workloads.changes[place]
         // An autoscaler's minimum raises a workload without changing any of its fields.
         if workload?.raises == true || change.state.lease?.start == .renewed { hasChanges = true }
-        // A lower minimum changes no field either, but a StatefulSet can delete the volumes of the pods that it loses.
-        if change.kind == .statefulSet, change.through != nil,
-            change.state.minReplicasAfter ?? .max < change.state.minReplicasBefore ?? 0
+        // A lower minimum changes no field either, but the workload can lose pods and their volumes.
+        if change.lowersMinimum,
+            change.kind == .statefulSet || !EffectSearch(self, under: context.policies).found.isEmpty
         {
             hasChanges = true
         }
@@ -111,7 +112,7 @@ final class DecodedChange: @unchecked Sendable {
         actions = AllowedAction.all(in: self, taints: pool?.admitted?.taints ?? [], under: context.policies)
         let search = EffectSearch(self, under: context.policies)
         if search.isCleanup, change.direct?.otherFields.isEmpty ?? true { actions.append((.cleanup, [])) }
-        (found, assumption) = (search.found, search.assumption)
+        (found, assumption, repair) = (search.found, search.assumption, search.repair)
         // Under `spec.allow`, nothing passes that no action names.
         if change.operation != .delete, context.policies.needsAction(for: change, of: request) {
             unlisted = differences.map(\.path)
@@ -123,7 +124,9 @@ final class DecodedChange: @unchecked Sendable {
         allowances = review
         unlisted.removeAll(where: review.covered.contains)
         harms =
-            found.filter { !($0.isOwnWork && review.lists(.revert)) }.map(\.effect) + gainedAccess(through: unlisted)
+            found.filter {
+                !($0.isOwnWork && review.lists(.revert)) && !(hasAccessOfCronJob && $0.effect.type == .accessGained)
+            }.map(\.effect) + gainedAccess(through: unlisted)
     }
 
     /// Instead of the allowances of policies, for a write under a grant.
@@ -134,6 +137,9 @@ final class DecodedChange: @unchecked Sendable {
         if outsideOfGrant == nil { unlisted = grantGaps.flatMap(\.paths) }
         if outsideOfGrant == nil, grantGaps.isEmpty { allowances = .granted } else { apply(AllowanceReview()) }
     }
+
+    /// Whether a policy lets this Job have the labels and the service account of its CronJob.
+    var hasAccessOfCronJob: Bool { repair == .run && allowances.lists(.repair) }
 
     var sum: StepSum? { sums.first }
 

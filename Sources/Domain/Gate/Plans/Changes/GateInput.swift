@@ -28,7 +28,9 @@ package final class GateInput: Sendable {
     /// - Parameter hasTotals: false if no total is checked, which saves adding up all workloads.
     init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true, asked: ChangeRequest? = nil) {
         self.asked = asked ?? request
-        let request: ChangeRequest = request.withLeases(in: context)
+        let whole: ChangeRequest =
+            request.changes.count > 1 ? request.addingUpStops(under: context.policies).request : request
+        let request: ChangeRequest = whole.withLeases(in: context)
         self.request = request
         self.context = context
         let workloads = WorkloadSurvey(of: request, in: context, hasTotals: hasTotals)

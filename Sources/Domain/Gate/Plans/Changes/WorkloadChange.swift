@@ -25,7 +25,7 @@ final class WorkloadChange: Sendable {
     /// Whether the workload may need more GPUs outside pools, more expensive GPUs, or more time. Only such changes need
     /// a price.
     let raises: Bool
-    /// Whether it can need more on some machines. Unlike `raises`, this does not depend on prices.
+    /// Whether it can need more on some machines. Unlike `raises`, this is also true if a pool pays, or the machines cost the same.
     let mayGrow: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
@@ -73,11 +73,9 @@ final class WorkloadChange: Sendable {
         let lease: PlannedLease? = change.state.lease
         let changes: [TargetChange] = changes.map { lease?.judged($0) ?? $0 }
         var (old, new) = Self.shapes(of: changes, context.policies.workloadKinds)
-        func hourly(_ shape: WorkloadShape?) -> Money {
-            WorkloadSize(of: shape, in: request.namespace, pools, prices: context.prices).hourly
-        }
-        // Only the cluster tells whether pods without a device launch GPU nodes.
-        let mayGrow = Self.mayGrow(from: old, to: new, changes) || (new?.mayCost == false && hourly(new) > hourly(old))
+        let mayGrow =
+            Self.mayGrow(from: old, to: new, changes)
+            || Self.takesMoreGPUNodes(from: old, to: new, in: request.namespace, pools, context.prices)
         self.mayGrow = mayGrow
         isRestored = !mayGrow && change.state.owner != nil && old != new
         isOrphaning = change.isOrphaning
@@ -152,7 +150,11 @@ final class WorkloadChange: Sendable {
             let limits = scalings.compactMap { $0[keyPath: side]?["replicas"]?.integerValue }
             return (limits.map { Int(clamping: $0) } + changes.compactMap(\.mostReplicas)).max()
         }
-        let (old, new) = kinds.shapes(of: changes[0])
+        var (old, new) = kinds.shapes(of: changes[0])
+        // Otherwise each move of a nightly schedule could start one more run beside those that the earlier moves have started.
+        if new?.overlappingStarts != nil, changes[0].canStartRunEarlier {
+            new = new?.multiplied(by: 1 + changes[0].runningJobs)
+        }
         return (
             old?.scaled(least: changes.compactMap(\.state.minReplicasBefore).max(), most: most(\.before)),
             new?.scaled(least: changes.compactMap(\.state.minReplicasAfter).max(), most: most(\.after))
@@ -162,11 +164,29 @@ final class WorkloadChange: Sendable {
     fileprivate static func mayGrow(from old: WorkloadShape?, to new: WorkloadShape?, _ changes: [TargetChange]) -> Bool
     {
         guard let new else { return false }
+        // The shape of a DaemonSet leaves out which nodes it selects.
+        if changes[0].kind == .daemonSet, new.mayCost,
+            PodView.template(in: changes[0].before).placement != PodView.template(in: changes[0].after).placement
+        {
+            return true
+        }
         guard new.unknown != nil || old?.unknown != nil else { return new.mayGrow(from: old ?? WorkloadShape()) }
         guard new.mayCost else { return false }
         let raisesMinimum = changes.contains { ($0.state.minReplicasAfter ?? 0) > ($0.state.minReplicasBefore ?? 0) }
         let differences = changes.flatMap { JSONDifference.between(before: $0.before, after: $0.after) }
         return old?.unknown == nil || raisesMinimum || !differences.allSatisfy(\.stopsOrShrinks)
+    }
+
+    /// Pods without a device can launch GPU nodes, which only the cluster tells. Without a price, their number decides.
+    private static func takesMoreGPUNodes(
+        from old: WorkloadShape?, to new: WorkloadShape?, in namespace: String, _ pools: PoolRoom, _ prices: PriceTable
+    ) -> Bool {
+        guard new?.mayCost == false else { return false }
+        let (before, after) = (
+            WorkloadSize(of: old, in: namespace, pools, prices: prices),
+            WorkloadSize(of: new, in: namespace, pools, prices: prices)
+        )
+        return after.hourly > before.hourly || (after.unknownPrice != nil && after.pods > before.pods)
     }
 
     private static func scaler(of scaling: TargetChange, in request: ChangeRequest) -> WorkloadScaler? {
@@ -182,6 +202,11 @@ final class WorkloadChange: Sendable {
 
     /// Unlike `raises`, this includes the GPUs that a pool pays for.
     var addsGPUs: Bool { raises || (mayGrow && most.after.gpus > most.before.gpus) }
+
+    /// The GPUs outside of pools that its rollout takes for a while, or for good if the new pods never become ready.
+    var surgeGPUs: Int {
+        most.after.pods > 0 ? (most.after.gpusOutside * change.surgePods + most.after.pods - 1) / most.after.pods : 0
+    }
 
     /// Why the cost of an increase is not known.
     var problem: String? {

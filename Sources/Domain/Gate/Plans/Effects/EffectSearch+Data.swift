@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 extension EffectSearch {
     /// Kubernetes deletes the claims of a StatefulSet's pods if its retention policy says so.
@@ -36,7 +37,9 @@ extension EffectSearch {
         }
         guard !removed.isEmpty else { return }
         let users: [String] =
-            pods().filter { !$0.state.isFinished && Self.mentions(change.target, in: $0.object["spec"]) }.map(\.title)
+            pods().filter { !$0.isFinished && Self.mentions(change.target, in: $0.spec) }.map { pod in
+                pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)"
+            }
             + (answer(to: .cronJobs) ?? []).filter { Self.mentions(change.target, in: $0["spec"]) }.map {
                 "CronJob \(Self.name(of: $0))"
             }

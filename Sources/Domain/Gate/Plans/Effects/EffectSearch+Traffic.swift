@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 import Text
 
 extension EffectSearch {
@@ -16,13 +17,16 @@ extension EffectSearch {
         guard !selector.isEmpty else {
             return add(.unknown, "changes a Service whose endpoints are unknown", isOwnWork: true)
         }
-        let serving: [NeighborPod] = pods(labelled: selector).filter(\.isServing)
+        let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
         guard !serving.isEmpty else { return }
         let lost: Int = serving.count { pod in next.isEmpty || next.contains { pod.labels[$0.key] != $0.value } }
         if lost > 0 {
             add(.workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service", isOwnWork: isDeletion)
         } else if losesPort {
-            add(.workLost, "changes a port that \(NumberText.count(serving.count, "ready pod")) serve")
+            add(
+                .workLost,
+                "changes a port of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using"
+            )
         } else if next != selector {
             add(.accessGained, "can send the traffic of a working Service to other pods")
         }
@@ -103,9 +107,7 @@ extension EffectSearch {
             guard change.before != nil else { return ([:], change.labels) }
             return change.state.relabeling.map { ($0.before, $0.after) }
         }
-        func labels(_ spec: JSONValue?) -> [String: String] {
-            (spec?[path: "jobTemplate", "spec"] ?? spec)?[path: "template", "metadata", "labels"].texts ?? [:]
-        }
+        func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
     }
 }
@@ -136,7 +138,9 @@ extension DecodedChange {
                     .map { $0 == "*" ? "any" : $0.replacingScalars { $0 == "/" ? "." : nil } })
         }
         let roots = Set(differences.compactMap { FieldPath($0.path).steps.first })
-        if change.kind == ProtectedKinds.role, roots.contains("rules") {
+        if change.kind == ProtectedKinds.role,
+            differences.contains(where: { $0.path.hasPrefix("/rules") && $0.to != .null && $0.to != [] })
+        {
             let (verbs, resources) = (values("verbs"), values("resources"))
             let rights: String = change.before == nil && !verbs.isEmpty ? "\(verbs) on \(resources)" : "other rights"
             return [PlannedEffect(.accessGained, "grants \(rights), whose use Interlock does not guard")]

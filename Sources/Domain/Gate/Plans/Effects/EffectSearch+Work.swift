@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 import Text
 
 extension EffectSearch {
@@ -13,45 +14,23 @@ extension EffectSearch {
 
     mutating func searchPod() {
         guard let status = status() else { return }
-        let state = PodState(status)
-        guard state.isWorking else { return markAsCleanup() }
+        let pod = PodView(["status": status])
+        guard pod.isWorking else { return markAsCleanup() }
         guard let owner = change.state.owner, AllowedAction.replacingOwners.contains(owner) else {
             return add(.workLost, "stops a running pod that nothing replaces", isOwnWork: true)
         }
-        guard state.isReady else { return }
-        let labels: [String: String] = change.labels
-        for budget in answer(to: .budgets) ?? [] where budget[path: "spec", "selector"].selects(labels) {
-            // The status of a budget lags behind a series of deletions, so the pods are counted here.
-            let needed = Int(clamping: budget[path: "status", "desiredHealthy"]?.integerValue ?? 0)
-            let left: Int = serving(under: budget).count { $0.uid != change.targetUID }
-            if left < needed { addBroken(budget, needed: needed, left: left) }
-        }
-        guard owner != .daemonSet else { return }
-        let others: Int = pods(labelled: labels.filter { !Self.ownLabels.contains($0.key) }).count {
-            $0.isServing && $0.uid != change.targetUID
-        }
-        if others == 0, unasked.isEmpty {
-            add(.workLost, "stops the last ready pod of its \(owner.name)")
-        } else if others > 0, owner == .statefulSet, hasGPUs {
-            add(.workLost, "interrupts a run on \(others + 1) pods with GPUs")
-        }
+        guard pod.isReady else { return }
+        // The pods of a rollout can differ in any label that their selector leaves out, which errs toward asking.
+        let others: [PodTurnover.Pod] = pods(labelled: change.labels.filter { !Self.ownLabels.contains($0.key) })
+            .filter { $0.isServing && $0.uid != change.targetUID }.map { PodTurnover.Pod(labels: $0.labels) }
+        guard unasked.isEmpty else { return _ = answer(to: .budgets) }
+        let own = PodTurnover.Pod(labels: change.labels)
+        judge(
+            PodLoss(
+                cause: .deletion, kind: owner, pods: others + [own],
+                turnover: PodTurnover(stopping: [own], remaining: others.count),
+                baseline: PodTurnover(stopping: [], remaining: others.count + 1)))
     }
-
-    private mutating func serving(under budget: JSONValue) -> [NeighborPod] {
-        let selector: JSONValue? = budget[path: "spec", "selector"]
-        return pods(labelled: selector?["matchLabels"].texts ?? [:]).filter {
-            $0.isServing && selector.selects($0.labels)
-        }
-    }
-
-    private mutating func addBroken(_ budget: JSONValue, needed: Int, left: Int) {
-        add(
-            .workLost,
-            "leaves \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.name(of: budget)) requires \(needed)"
-        )
-    }
-
-    private var hasGPUs: Bool { kinds.shapes(of: change).before?.podSets.contains { !$0.devices.isEmpty } == true }
 
     // MARK: Jobs
 
@@ -61,11 +40,11 @@ extension EffectSearch {
         let isFinished: Bool = Optional(status).hasCondition("Complete") || Optional(status).hasCondition("Failed")
         if isFinished { return isDeletion ? markAsCleanup() : () }
         let selector: [String: String] = change.before?[path: "selector", "matchLabels"].texts ?? [:]
-        guard let all = selector.isEmpty ? [] : answer(to: .pods(selector))?.map(NeighborPod.init) else { return }
-        let working: Int = all.count { $0.state.isWorking }
+        guard let all = selector.isEmpty ? [] : answer(to: .pods(selector))?.map(PodView.init) else { return }
+        let working: Int = all.count { $0.isWorking }
         if working > 0 {
             add(.workLost, "stops a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
-        } else if isDeletion, all.allSatisfy(\.state.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
+        } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {
             // A suspended Job is left out, because it can hold a place in a queue.
@@ -80,53 +59,94 @@ extension EffectSearch {
         return new < old
     }
 
+    /// With the policy `Replace`, the next start of a schedule deletes the Job that still runs.
+    mutating func searchCronJob() {
+        guard change.after?["concurrencyPolicy"] == "Replace", change.runningJobs > 0,
+            change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Replace"
+        else { return }
+        add(.workLost, "can replace its running Job")
+    }
+
     // MARK: Workloads with replicas
 
     mutating func searchWorkload() {
-        let isRolled: Bool = !isDeletion && change.before?["template"] != change.after?["template"]
         let isSuspended: Bool = decoded.contentDifferences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
-        // Suspending a CronJob leaves its Jobs running.
-        if isSuspended, change.kind != .cronJob, kinds.shapes(of: change).before?.podSets.isEmpty == false {
+        if isSuspended, kinds.shapes(of: change).before?.podSets.isEmpty == false {
             add(.workLost, "stops its pods", isOwnWork: true)
         }
-        let isStopped: Bool = isDeletion || (isShrunk("replicas") && change.after?["replicas"] == 0)
-        let isAbrupt: Bool = isRolled && change.after?["paused"] != true && replacesAllAtOnce
-        let isRun: Bool =
-            (isRolled || isShrunk("replicas")) && ![.deployment, .daemonSet].contains(change.kind) && hasGPUs
-        guard isStopped || isAbrupt || isRun || isShrunk("replicas") else { return }
-        let status: JSONValue? = isStopped || isAbrupt || isRun ? self.status() : change.state.status
-        let ready = Int(clamping: (status?["readyReplicas"] ?? status?["numberReady"])?.integerValue ?? 0)
-        guard ready > 0 else { return }
-        let replicas: String = ready == 1 ? "its only ready pod" : "its \(ready) ready pods"
-        if isStopped {
-            add(.workLost, "stops \(replicas)", isOwnWork: true)
-        } else if isAbrupt {
-            add(.workLost, "stops \(replicas) before a new one starts")
-        } else if isRun, ready > 1 {
-            // The pods of such a workload have fixed identities, as the ranks of a training run or a sharded model do.
-            add(.workLost, "interrupts a run on \(ready) pods with GPUs", isOwnWork: !isRolled)
+        guard isDeletion || change.before != change.after || change.lowersMinimum else { return }
+        guard let live = livePods() else {
+            // A file says nothing about pods. The assumption is only worth a note if they would matter.
+            let assumed = LivePods(ready: change.before?["replicas"].podCount ?? 2, of: change)
+            if losses(of: assumed, under: nil).contains(where: { outage(in: $0) != nil }) { _ = status() }
+            return
         }
-        if isShrunk("replicas") {
-            searchBudgets(removing: ready - Int(clamping: change.after?["replicas"]?.integerValue ?? 0))
+        guard live.ready > 0 else { return }
+        let earlier: Int = found.count
+        for loss in losses(of: live, under: live.hasOutdated ? autoscaledRange() : nil) where found.count == earlier {
+            judge(loss)
         }
     }
 
-    private var replacesAllAtOnce: Bool {
-        let strategy: JSONValue? = change.after?["strategy"] ?? change.after?["updateStrategy"]
-        let unavailable: JSONValue? = strategy?[path: "rollingUpdate", "maxUnavailable"]
-        let replicas: Int64 = change.after?["replicas"]?.integerValue ?? .max
-        return strategy?["type"] == "Recreate" || unavailable == "100%"
-            || (change.kind == .deployment && unavailable?.integerValue ?? 0 >= max(1, replicas))
+    /// What the change does at the size that the workload gets, and then at the least that its autoscaler can choose.
+    ///
+    /// - Parameter range: of an autoscaler that the change leaves as it is.
+    private func losses(of live: LivePods, under range: ClosedRange<Int>?) -> [PodLoss] {
+        func loss(from old: Int?, to new: Int?, isCertain: Bool) -> PodLoss {
+            let wanted: Int? = isDeletion ? 0 : change.through == nil ? change.after?["replicas"].podCount : nil
+            let size: Int = min(wanted ?? live.replicas, new ?? .max)
+            return PodLoss(
+                cause: live.hasOutdated && size > 0 ? .rollout : .fewerReplicas, kind: change.kind, pods: live.pods,
+                turnover: live.turnover(withChangeAt: size),
+                baseline: live.turnover(withoutChangeAt: min(live.replicas, old ?? .max)),
+                replicas: size, isCertain: isCertain)
+        }
+        guard change.through != nil else {
+            return [loss(from: range?.upperBound, to: range?.upperBound, isCertain: true)]
+                + (range.map { [loss(from: $0.lowerBound, to: $0.lowerBound, isCertain: false)] } ?? [])
+        }
+        return [
+            loss(from: change.before?["replicas"].podCount, to: change.after?["replicas"].podCount, isCertain: true),
+            loss(from: change.state.minReplicasBefore, to: change.state.minReplicasAfter, isCertain: false),
+        ]
     }
 
-    /// A budget with a percentage or with `maxUnavailable` shrinks with its workload, so only a fixed minimum can break.
-    private mutating func searchBudgets(removing count: Int) {
-        guard count > 0 else { return }
-        let labels: [String: String] = change.before?[path: "template", "metadata", "labels"].texts ?? [:]
-        for budget in answer(to: .budgets) ?? [] where budget[path: "spec", "selector"].selects(labels) {
-            guard let needed = budget[path: "spec", "minAvailable"]?.integerValue else { continue }
-            let left: Int = max(0, serving(under: budget).count - count)
-            if left < needed, unasked.isEmpty { addBroken(budget, needed: Int(clamping: needed), left: left) }
+    private mutating func autoscaledRange() -> ClosedRange<Int>? {
+        guard change.through == nil, !isDeletion, change.after?["replicas"] != nil else { return nil }
+        let all = autoscalers()
+        return all.first { $0.kind == change.kind.name && $0.name == change.target }?.range
+    }
+
+    /// The target and the replicas of each HorizontalPodAutoscaler.
+    mutating func autoscalers() -> [(kind: String, name: String, range: ClosedRange<Int>)] {
+        (answer(to: .autoscalers) ?? []).map { scaler in
+            let (target, least) = (
+                scaler[path: "spec", "scaleTargetRef"].texts, scaler[path: "spec", "minReplicas"].podCount ?? 1
+            )
+            return (
+                target["kind"] ?? "", target["name"] ?? "",
+                least...max(least, scaler[path: "spec", "maxReplicas"].podCount ?? 0)
+            )
+        }
+    }
+}
+
+extension TargetChange {
+    /// Whether it lets an autoscaler go lower, which changes no field of the workload.
+    var lowersMinimum: Bool { through != nil && state.minReplicasAfter ?? .max < state.minReplicasBefore ?? 0 }
+
+    /// Of a CronJob.
+    var runningJobs: Int { state.status?["active"]?.arrayValue?.count ?? 0 }
+
+    /// Whether a CronJob gets a start that it did not have. One that lies in the past is made up at once.
+    var canStartRunEarlier: Bool {
+        guard kind == .cronJob, let before, let after, after["suspend"] != true else { return false }
+        if before["suspend"] == true || before["timeZone"] != after["timeZone"] { return true }
+        guard let old = before["schedule"]?.stringValue, let new = after["schedule"]?.stringValue, old != new else {
+            return false
+        }
+        do { return try !CronSchedule(old, dialect: .cronJob).includes(CronSchedule(new, dialect: .cronJob)) } catch {
+            return true
         }
     }
 }

@@ -15,6 +15,9 @@ struct EffectSearch {
     private(set) var lacksStatus: Bool = false
     /// Whether it deletes a pod or a Job that has finished or never started.
     private(set) var isCleanup: Bool = false
+    private(set) var repair: Repair?
+    /// Nil if the change leaves as many ready pods as there would be without it.
+    var stop: PodStop?
 
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }
@@ -25,12 +28,14 @@ struct EffectSearch {
         if let known = change.state.knownEffects {
             found = known.found
             isCleanup = known.isCleanup
+            repair = known.repair
             return
         }
         guard case .object = decoded.content, change.direct?.verb != .connect,
             ProtectedKinds.reason(change.kind) == nil
         else { return }
         if change.before != nil { searchExisting() }
+        if policies.allows(.repair, on: change.kind), change.through == nil, !isDeletion { repair = searchRepair() }
         // Without an allowance for them, labels need approval anyway.
         if searchesSelectors || policies.needsLabelEffects || change.state.grantedUIDs != nil, change.through == nil,
             !isDeletion
@@ -41,14 +46,14 @@ struct EffectSearch {
 
     private mutating func searchExisting() {
         searchClaims()
-        guard change.through == nil, !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else {
-            return
-        }
+        guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
+        guard change.through == nil else { return kinds.mayRunPods(change.kind) ? searchWorkload() : () }
         switch change.kind {
         case .configMap: searchConfigMap()
         case .service: searchService()
         case .pod: if isDeletion { searchPod() }
         case .job: searchJob()
+        case .cronJob: searchCronJob()
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
@@ -81,8 +86,9 @@ struct EffectSearch {
         return nil
     }
 
-    mutating func pods(labelled labels: [String: String] = [:]) -> [NeighborPod] {
-        (answer(to: .pods(labels)) ?? []).map(NeighborPod.init)
+    mutating func pods(labelled labels: [String: String] = [:]) -> [PodView] {
+        let listed: [PodView] = (answer(to: .pods(labels)) ?? []).map(PodView.init)
+        return change.state.otherStops.reduce(listed) { $1.applied(to: $0, sparing: change.targetUID) }
     }
 
     /// `a, b and 3 more`. Agents choose the names, so any that could pass for a part of the sentence is left out.
@@ -107,11 +113,17 @@ struct EffectSearch {
 extension KnownEffects {
     init(of change: TargetChange, under policies: PolicySet) {
         let search = EffectSearch(DecodedChange(change), under: policies, searchesSelectors: true)
-        self.init(found: search.found, isCleanup: search.isCleanup, isPartial: !search.unasked.isEmpty)
+        self.init(
+            found: search.found, isCleanup: search.isCleanup, isPartial: !search.unasked.isEmpty, repair: search.repair)
     }
 }
 
 extension PolicySet {
+    package func deletesVolume(_ change: TargetChange) -> Bool {
+        change.kind != .configMap
+            && EffectSearch(DecodedChange(change), under: self).found.contains { $0.effect.type == .dataLost }
+    }
+
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
         change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked

@@ -66,11 +66,13 @@ extension GateContext {
                 return sum + Money(clamping: (used + node - 1) / node * node)
             }
         }
+        guard !commitments.runningGrants.isEmpty else { return [:] }
+        let leases: [String?: [WorkloadLease]] = Dictionary(grouping: commitments.leases, by: \.grant)
         var rates: [ObjectKey: Money] = [:]
         for (key, status) in commitments.runningGrants {
             let own: [WorkloadChange] = grant?.status.id == status.id ? changed.filter(\.mayGrow) : []
-            let others: [LeasedNodes?] = commitments.leases.filter { lease in
-                lease.grant == status.id && lease.endedAt == nil && lease.isHeld != true && lease.size?.pods != 0
+            let others: [LeasedNodes?] = leases[status.id, default: []].filter { lease in
+                lease.endedAt == nil && lease.isHeld != true && lease.size?.pods != 0
                     && !own.contains { lease.isAbout($0.change, in: key.namespace) }
             }.map { $0.nodes ?? ($0.size?.gpus == 0 ? LeasedNodes() : nil) }
             guard !others.contains(nil) else { continue }

@@ -117,7 +117,9 @@ extension Grant {
         if gpus < 0 || gpus > 100_000 || budget ?? .zero < .zero {
             return "a grant has 0 to 100,000 GPUs, and no negative budget"
         }
-        if gpus > 0, budget ?? .zero == .zero { return "a grant with GPUs needs a budget" }
+        if gpus > 0, budget ?? .zero == .zero {
+            return "a grant with GPUs needs a budget" + (budget == nil ? "" : ", and this one is zero")
+        }
         if actions.contains(.scale), maxReplicas ?? 0 < 1 {
             return "a grant with the action Scale needs a maximum of replicas"
         }

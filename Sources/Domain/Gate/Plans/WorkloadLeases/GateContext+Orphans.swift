@@ -30,6 +30,9 @@ extension GateContext {
             (lease.ending.patch, lease.ending.isCreated) = (patch, true)
             lease.apiVersion =
                 policies.workloadKinds[heir.kind]?.listedVersion ?? (heir.kind == .pod ? "v1" : "apps/v1")
+            (lease.nodes, lease.writer, lease.formerOwner) = (
+                nil, nil, change.isOrphaning ? nil : change.state.ownerName
+            )
             (lease.size, lease.version, lease.isQueued, lease.isHeld) = (nil, nil, nil, nil)
             (lease.from, lease.pendingUntil) = (now.withoutFraction, now + WorkloadList.writeTime)
             return lease

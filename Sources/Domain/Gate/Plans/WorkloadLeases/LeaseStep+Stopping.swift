@@ -91,7 +91,7 @@ extension LeaseStep {
     private mutating func awaitPods(_ pods: LeasedPods?, _ reading: LeaseReading) {
         lease.stoppedAt = lease.stoppedAt ?? now
         guard let pods else { return wait(because: reading.problem) }
-        let left: [NeighborPod] = pods.surplus
+        let left: [PodView] = pods.surplus
         guard !left.isEmpty || pods.reportsSurplus else {
             if isContested, sinceStop < Self.quietTime { return hold(because: Self.contested) }
             // Kueue has suspended the Job, so no patch has removed the annotation.

@@ -52,6 +52,12 @@ package struct LeaseStep: Sendable {
             close()
             return
         }
+        // Only some labels decide who owns an object. One that has stayed with its owner ends with that, or is kept with it.
+        if let owner = lease.formerOwner, live.owners.contains(where: { $0.isController && $0.name == owner }) {
+            if !isPending { close() }
+            return
+        }
+        lease.formerOwner = nil
         let pods: LeasedPods? = reading.surroundings.map { LeasedPods(of: live, lease, among: $0) }
         if lease.isResumed == true, let pods { requeue(pods) }
         guard lease.endedAt == nil || isKeptStopped else {
@@ -123,7 +129,7 @@ package struct LeaseStep: Sendable {
     private func hasFinished(_ live: JSONValue) -> Bool {
         let isDeleted: Bool = live[path: "metadata", "deletionTimestamp"] != nil && lease.dueAt == nil
         return isDeleted || live["status"].hasCondition("Complete") || (lease.kind == .job && live.isFinishedJob)
-            || (lease.kind == .pod && PodState(live["status"]).isFinished)
+            || (lease.kind == .pod && PodView(live).isFinished)
     }
 
     /// The Jobs of a suspended CronJob keep running, and a suspended Job can wait in a queue.

@@ -7,7 +7,7 @@ import Text
 /// pods of others.
 struct LeasedPods {
     /// Those that run, or may still start.
-    let pods: [NeighborPod]
+    let pods: [PodView]
     /// Of a CronJob: those that are neither finished nor suspended.
     let runningJobs: [JSONValue]
     /// Its unfinished Workloads in Kueue.
@@ -30,8 +30,8 @@ struct LeasedPods {
             uids.formUnion(found)
         }
         owners = candidates.filter(isOwned)
-        pods = (lease.kind == .pod ? [live] : surroundings.pods.filter(isOwned)).map(NeighborPod.init).filter {
-            !$0.state.isFinished && ($0.deadline == nil || $0.object[path: "spec", "nodeName"] != nil)
+        pods = (lease.kind == .pod ? [live] : surroundings.pods.filter(isOwned)).map(PodView.init).filter {
+            !$0.isFinished && ($0.deadline == nil || $0.object[path: "spec", "nodeName"] != nil)
         }
         runningJobs =
             lease.kind != .cronJob ? [] : owners.filter { $0[path: "spec", "suspend"] != true && !$0.isFinishedJob }
@@ -73,11 +73,11 @@ struct LeasedPods {
     private var replicas: Int { live.number(at: "spec", lease.kind == .job ? "parallelism" : "replicas") }
 
     /// The pods that the workload's present spec does not explain.
-    var surplus: [NeighborPod] {
+    var surplus: [PodView] {
         if lease.ending.isCreated == true { return pods }
         if lease.kind == .statefulSet { return pods.filter { position(of: $0) >= replicas } }
         guard ["Deployment", "ReplicaSet", "ReplicationController", "Job"].contains(lease.kind.name) else { return [] }
-        let staying: [NeighborPod] = pods.filter { $0.deadline == nil }
+        let staying: [PodView] = pods.filter { $0.deadline == nil }
         return Array((staying + pods.filter { $0.deadline != nil }).dropFirst(replicas + surge))
     }
 
@@ -97,18 +97,17 @@ struct LeasedPods {
     }
 
     /// Of a StatefulSet's pod, counted from its first.
-    private func position(of pod: NeighborPod) -> Int {
-        let ordinal: Int32? = pod.object.objectName.split(separator: "-").last.flatMap { Int32($0) }
-        return Int(ordinal ?? 0) - (live["spec"]?.number(at: "ordinals", "start") ?? 0)
+    private func position(of pod: PodView) -> Int {
+        pod.ordinal - (live["spec"]?.number(at: "ordinals", "start") ?? 0)
     }
 
     /// The surplus pods that Interlock deletes itself, and why it leaves others.
-    var removal: (pods: [NeighborPod], obstacle: String?) {
-        let running: [NeighborPod] = surplus.filter { $0.deadline == nil }
+    var removal: (pods: [PodView], obstacle: String?) {
+        let running: [PodView] = surplus.filter { $0.deadline == nil }
         guard lease.ending.isCreated != true else { return (running, nil) }
         // Other controllers choose their surplus themselves, and nothing keeps them from deleting it.
         guard lease.kind == .statefulSet else { return ([], nil) }
-        let unready: [NeighborPod] = running.filter { !$0.isServing }
+        let unready: [PodView] = running.filter { !$0.isServing }
         if unready.count == running.count { return (running, nil) }
         if replicas > 0, serving(at: replicas) == 0 {
             return (unready, "the pods that the lease added are its last ready ones")
@@ -128,7 +127,7 @@ struct LeasedPods {
     /// How many of its ready pods the strictest budget needs. One with a percentage or with `maxUnavailable` shrinks with the
     /// workload, so only a fixed minimum counts.
     var disruptionNeed: (pods: Int, isShared: Bool, text: String)? {
-        let all: [NeighborPod] = surroundings.pods.map(NeighborPod.init).filter(\.isServing)
+        let all: [PodView] = surroundings.pods.map(PodView.init).filter(\.isServing)
         let needs: [(pods: Int, isShared: Bool, text: String)] = surroundings.disruptionBudgets.compactMap { budget in
             let (selector, minimum) = (budget[path: "spec", "selector"], budget.number(at: "spec", "minAvailable"))
             let own: Int = pods.count { $0.isServing && selector.selects($0.labels) }
@@ -147,13 +146,6 @@ struct LeasedPods {
         guard let need = disruptionNeed, serving(at: wanted) < need.pods else { return wanted }
         let sizes: [Int] = lease.kind == .statefulSet ? pods.map { position(of: $0) + 1 }.sorted() : [need.pods]
         return min(replicas, sizes.first { serving(at: $0) >= need.pods } ?? replicas)
-    }
-}
-
-extension NeighborPod {
-    /// The end of its grace period; nil unless it is being deleted.
-    var deadline: Timestamp? {
-        object[path: "metadata", "deletionTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
     }
 }
 

@@ -15,7 +15,16 @@ extension PlannedLease {
         let annotation: String? = change.state.annotations[InterlockKey.lease]
         let isNewlyAnnotated: Bool =
             change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false
-        let annotated: DurationString? = try length(in: annotation)
+        // A mistyped annotation that is already stored stops only what it would have limited.
+        let annotated: DurationString?
+        do { annotated = try length(in: annotation) } catch {
+            if isNewlyAnnotated || change.before == nil || kinds.mayGrow(by: [change])
+                || change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? 0
+            {
+                throw error
+            }
+            annotated = nil
+        }
         // The Jobs of a task that leases nodes end by their deadlines, and the nodes go with the task.
         let ofTask: DurationString? = request.changes.contains(where: \.kind.isOwn) ? nil : request.lease
         let asked: DurationString? = ofTask ?? annotated

@@ -94,7 +94,7 @@ struct ChangeSample: Sendable {
             // The action Revert recognizes an object by its UID.
             let uid: String = "\(change.kind.rawValue)/\(change.target)"
             if change.targetUID == nil { change.state.newUID = uid } else { change.targetUID = uid }
-            change.state.isUndo = change.state.restoresRevision && policies.allowsUndo(of: change.kind)
+            change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
             for step in change.scaling.indices { change.scaling[step].at = change.scaling[step].at.map { $0 + offset } }
             for step in change.unapproved.indices {
                 change.unapproved[step].at = change.unapproved[step].at.map { $0 + offset }
@@ -123,6 +123,7 @@ extension ChangeSample {
                 stored["effects"] = known.found.filter { !$0.isOwnWork }.map(\.effect).json
                 stored["ownEffects"] = known.found.filter(\.isOwnWork).map(\.effect).json
                 stored["isCleanup"] = known.isCleanup ? true : nil
+                stored["repair"] = known.repair?.rawValue.json
                 stored["isPartial"] = known.isPartial ? true : nil
                 return stored
             })
@@ -144,7 +145,8 @@ extension ChangeSample {
             request.changes[index].state.restoresRevision = members["restoresRevision"] == true
             request.changes[index].state.knownEffects = KnownEffects(
                 found: effects.map { .init(effect: $0) } + own.map { .init(effect: $0, isOwnWork: true) },
-                isCleanup: members["isCleanup"] == true, isPartial: members["isPartial"] == true)
+                isCleanup: members["isCleanup"] == true, isPartial: members["isPartial"] == true,
+                repair: members["repair"]?.stringValue.flatMap(Repair.init))
         }
     }
 }

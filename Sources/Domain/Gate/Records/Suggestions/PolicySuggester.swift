@@ -112,7 +112,13 @@ package struct PolicySuggester {
             wanted = rest
         }
         var result = PolicySuggestion(policy: policy, isInstalled: others.count < context.policies.policies.count)
-        result.count(from: before, to: after, with: entries)
+        // A first list ends what the policy allows without one, so the draft is measured against the policy as it is.
+        var unchanged: GuardPolicy = policy
+        unchanged.spec.enforcement = .enforce
+        let isFirstList: Bool = policy.spec.allow == nil && !Allowances(policy.spec).openKinds.isEmpty
+        let present: [ReplayedChange] =
+            isFirstList ? own.changes(in: context.with(PolicySet(others + [PolicySet.compile(unchanged)]))) : before
+        result.count(from: present, to: after, with: entries)
         result.lines = opening.map { .init(entry: $0, saved: 0) } + result.lines
         let left: [Int] = before.indices.filter { before[$0].outcome != .allowed && after[$0].outcome != .allowed }
         result.list(left.map { (after[$0], concerns[$0] ?? Self.verdict(on: after[$0])) })

@@ -108,7 +108,7 @@ extension WorkloadChange {
 }
 
 extension CompiledPolicy {
-    fileprivate func counts(_ change: TargetChange, of request: ChangeRequest) -> Bool {
+    func counts(_ change: TargetChange, of request: ChangeRequest) -> Bool {
         content.match.covers(
             change.kind, labels: change.labels, unknown: change.unprovenLabels, namespace: request.namespace,
             namespaceLabels: request.namespaceLabels)

@@ -8,9 +8,12 @@ extension ExplainedChange {
         let change = decoded.change
         name = change.name
         let (verb, detail) = decoded.sentence
-        action = "\(verb) \(change.kind.noun) \(change.target)"
+        action = "\(verb) \(change.kind.noun) \(change.shownTarget)"
         let harms: [String] = decoded.harms.filter { $0.type != .unknown }.map(\.text)
         self.detail = detail + (harms.isEmpty ? "" : "; this \(harms.inWords)")
+        if change.direct?.verb == .create, change.isHelmHook {
+            self.detail += "; as a hook, it replaces any earlier one, and Helm may delete it afterward"
+        }
         if let lease = change.state.lease, change.through == nil, !change.state.isGranted {
             let time: String = lease.start == .continued ? "when its lease ends" : "after \(lease.length)"
             self.detail += "; \(time), Interlock \(lease.ending.words())"
@@ -131,7 +134,7 @@ extension DecodedChange {
     fileprivate var loss: String? {
         guard hasChanges, change.through == nil else { return nil }
         if case .pool(let before, let after) = content { return before.flatMap { poolLoss(from: $0, to: after) } }
-        let target = "\(change.kind.noun) \(change.target)"
+        let target = "\(change.kind.noun) \(change.shownTarget)"
         if let data = harms.first(where: { $0.type == .dataLost }), change.operation != .delete {
             return "the change \(data.text), which a rollback cannot restore"
         }

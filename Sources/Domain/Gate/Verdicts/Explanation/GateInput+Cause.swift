@@ -38,7 +38,7 @@ extension DecodedChange {
                 return "gives access to \(kindWithArticle), where Interlock cannot see what is done"
             }
             if let action = onlyAction, action.operation != nil, action != .scale {
-                return "is the action \(action.rawValue), which no policy lists in spec.allow"
+                return "is the action \(action.rawValue), which no policy lists for this kind in spec.allow"
             }
             let unknown: [String] = fieldsWithoutAction
             let fields = FieldTopic.list(paths: unknown.isEmpty ? unlisted : unknown, of: change.kind) ?? "a field"

@@ -164,7 +164,7 @@ enum BuiltInRules {
     private static func tooManyWorkloads(_ input: GateInput) -> [Placed] {
         let new = input.workloads.changed.count { $0.raises && $0.counted == nil }
         let counted = input.context.commitments.workloads.count { $0.endedAt == nil }
-        guard new > 0, counted + new > CountedWorkload.maximumKept else { return [] }
+        guard !input.request.isManifest, new > 0, counted + new > CountedWorkload.maximumKept else { return [] }
         return [(.tooManyWorkloads(found: counted, limit: CountedWorkload.maximumKept), nil)]
     }
 

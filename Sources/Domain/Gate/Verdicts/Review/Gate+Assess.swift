@@ -45,9 +45,13 @@ extension Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
-        if requirements.isEmpty, !isAudited, let period = input.changes.lazy.compactMap(input.grant(leftBy:)).first {
-            let (verdict, requirement) = BuiltInRules.approval(
-                because: .outsideOfGrant(grant: period.task, until: period.until))
+        if requirements.isEmpty, !isAudited,
+            let finding = input.changes.lazy.compactMap(input.grant(leftBy:)).first.map({
+                Finding.outsideOfGrant(grant: $0.task, until: $0.until)
+            })
+                ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy))
+        {
+            let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)
             requirements.append(requirement)
         }

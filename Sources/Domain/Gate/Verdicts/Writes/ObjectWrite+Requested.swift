@@ -151,3 +151,30 @@ extension ObjectWrite {
         return result == admitted.after ? .written : .changed
     }
 }
+
+extension RequestedWrite {
+    /// Whether it creates a hook of a Helm release. Helm first deletes the hook of an earlier revision.
+    package var createsHook: Bool { verb == .create && ObjectWrite.applying(patch, to: [:])?.isHelmHook == true }
+}
+
+extension ObjectWrite {
+    /// Whether it takes an admitted write back: its target is as that write left it, and becomes what it was before.
+    package func reverses(_ write: RequestedWrite, admitted: AdmittedTarget) -> Bool {
+        guard write.target.kind == target.kind, write.target.name == target.name else { return false }
+        let scales: Bool = write.patch.contains { $0["path"] == "/spec/replicas" }
+        var result: JSONValue = after ?? [:]
+        // Interlock keeps nothing of a Secret's values, so it can only compare the keys.
+        let isRewritten: Bool = target.kind == .secret && write.patch.contains { $0["path"] == "/spec/values" }
+        if isRewritten { result["spec"]?["values"] = nil }
+        let isEarlier: Bool = Self.mark(of: result, withReplicas: scales) == admitted.before
+        switch (write.verb, verb) {
+        case (.create, .delete):
+            return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
+        case (.delete, .create): return isEarlier
+        case (.update, .update):
+            return isEarlier && (scales || before?[path: "spec", "replicas"] == after?[path: "spec", "replicas"])
+                && (isRewritten || Self.progress(of: write, admitted: admitted, live: stored) == .written)
+        default: return false
+        }
+    }
+}

@@ -73,13 +73,17 @@ package struct ObjectWrite: Sendable, Hashable {
     private static func target(of object: JSONValue) -> ChangeTarget {
         var name = object[path: "metadata", "name"]?.stringValue ?? ""
         if object[path: "metadata", "resourceVersion"] == nil,
-            let prefix = object[path: "metadata", "generateName"]?.stringValue, name.isEmpty || name.hasPrefix(prefix)
+            let prefix = object[path: "metadata", "generateName"]?.stringValue?.prefix(longestPrefix),
+            name.isEmpty || name.hasPrefix(prefix)
         {
             name = prefix + generatedSuffix
         }
         return ChangeTarget(
             apiVersion: object["apiVersion"]?.stringValue ?? "v1", kind: object["kind"]?.stringValue ?? "", name: name)
     }
+
+    /// The API server cuts a longer `generateName`.
+    private static let longestPrefix: Int = 58
 
     /// The API server never generates this suffix, because its random suffixes contain no vowels.
     package static let generatedSuffix: String = "generated"

@@ -35,28 +35,25 @@ public struct NodePod: Sendable, Hashable {
     ///   - budgets: the PodDisruptionBudgets of its namespace.
     ///   - prices: the PriceBooks describe devices, too.
     public init?(_ pod: JSONValue, budgets: [JSONValue], prices: PriceTable? = nil, at now: Timestamp) {
-        let metadata = pod["metadata"]
-        let owners = pod.owners.map(\.kind)
-        let phase = pod[path: "status", "phase"]?.stringValue
-        guard phase != "Succeeded", phase != "Failed", !owners.contains("DaemonSet"), !owners.contains("Node") else {
+        let pod = PodView(pod)
+        guard !pod.isFinished, !pod.object.owners.contains(where: { ["DaemonSet", "Node"].contains($0.kind) }) else {
             return nil
         }
-        key = ObjectKey(
-            namespace: metadata?["namespace"]?.stringValue ?? "", name: metadata?["name"]?.stringValue ?? "")
-        uid = metadata?["uid"]?.stringValue ?? ""
-        let devices = PodDevices(pod: pod["spec"] ?? [:])
+        key = ObjectKey(namespace: pod.namespace, name: pod.name)
+        uid = pod.uid ?? ""
+        let devices = PodDevices(pod: pod.spec)
             .accelerators(claims: [:], prices: prices ?? PriceTable(books: [], at: now), gpuClass: nil)
         gpus = max(Accelerators.gpus(inUnits: devices.total), devices.unknown == nil ? 0 : 1)
-        priority = Int(clamping: pod[path: "spec", "priority"]?.integerValue ?? 0)
-        started = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        priority = pod.priority
+        started = pod.startedAt
         owner = WorkOwner(of: pod)
-        controller = pod.owners.first(where: \.isController)?.uid
-        if metadata?["deletionTimestamp"] != nil {
+        controller = pod.controller?.uid
+        if pod.isBeingDeleted {
             obstacle = nil
         } else if Self.isProtected(pod, at: now) {
             obstacle = "pod \(key) has the annotation \(KarpenterKey.doNotDisrupt)"
         } else {
-            let matching = phase == "Pending" ? [] : Self.budgets(of: pod, among: budgets)
+            let matching = pod.isPending ? [] : Self.budgets(of: pod, among: budgets)
             let names = matching.map { $0[path: "metadata", "name"]?.stringValue ?? "" }
             if let only = matching.first, matching.count == 1, let allowed = Self.evictions(of: pod, allowedBy: only) {
                 budget = Budget(key: ObjectKey(namespace: key.namespace, name: names[0]), allowed: allowed)
@@ -71,18 +68,16 @@ public struct NodePod: Sendable, Hashable {
     }
 
     /// The value is `true`, or how long after its start the pod is protected.
-    private static func isProtected(_ pod: JSONValue, at now: Timestamp) -> Bool {
-        guard let value = pod[path: "metadata", "annotations", KarpenterKey.doNotDisrupt]?.stringValue else {
+    private static func isProtected(_ pod: PodView, at now: Timestamp) -> Bool {
+        guard let value = pod.annotation(KarpenterKey.doNotDisrupt) else {
             return false
         }
         guard let time = DurationString(parsingWithoutDays: value) else { return value == "true" }
-        let start = pod[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
-        return start.map { now - $0 < time.duration } ?? true
+        return pod.startedAt.map { now - $0 < time.duration } ?? true
     }
 
-    private static func budgets(of pod: JSONValue, among budgets: [JSONValue]) -> [JSONValue] {
-        var labels: [String: String] = [:]
-        for (name, value) in pod[path: "metadata", "labels"]?.objectValue ?? [:] { labels[name] = value.stringValue }
+    private static func budgets(of pod: PodView, among budgets: [JSONValue]) -> [JSONValue] {
+        let labels: [String: String] = pod.labels
         return budgets.filter { budget in
             guard let selector = budget[path: "spec", "selector"] else { return false }
             // The API server has validated the selector. One that is unreadable here may match.
@@ -91,10 +86,10 @@ public struct NodePod: Sendable, Hashable {
     }
 
     /// How many evictions a budget allows now; nil if that of this pod does not count, as in the eviction API.
-    private static func evictions(of pod: JSONValue, allowedBy budget: JSONValue) -> Int? {
+    private static func evictions(of pod: PodView, allowedBy budget: JSONValue) -> Int? {
         func number(_ field: String) -> Int { ProviderConditions.count(budget[path: "status", field]) }
         let isHealthy = number("desiredHealthy") > 0 && number("currentHealthy") >= number("desiredHealthy")
-        if !pod.isTrue(condition: "Ready"),
+        if !pod.isReady,
             isHealthy || budget[path: "spec", "unhealthyPodEvictionPolicy"] == "AlwaysAllow"
         {
             return nil

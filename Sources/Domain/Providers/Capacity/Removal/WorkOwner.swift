@@ -33,31 +33,19 @@ package struct WorkOwner: Sendable, Hashable {
     private static let groupAnnotations: [String] = ["scheduling.k8s.io/group-name", "pod-group-name"]
     private static let replicaKinds: Set<String> = ["ReplicaSet", "StatefulSet", "ReplicationController"]
 
-    init(of pod: JSONValue) {
-        let metadata = pod["metadata"]
-        namespace = metadata?["namespace"]?.stringValue ?? ""
-        name = metadata?["name"]?.stringValue ?? ""
-        uid = metadata?["uid"]?.stringValue
-        func label(_ key: String) -> Label? {
-            metadata?[path: "labels", key]?.stringValue.map { Label(key: key, value: $0) }
-        }
-        let controller = pod.owners.first(where: \.isController)
+    init(of pod: PodView) {
+        (namespace, name, uid) = (pod.namespace, pod.name, pod.uid)
+        func label(_ key: String) -> Label? { pod.label(key).map { Label(key: key, value: $0) } }
+        let controller: OwnerReference? = pod.controller
         if let set = label("leaderworkerset.sigs.k8s.io/name"),
             let index = label("leaderworkerset.sigs.k8s.io/group-index")
         {
             join("LeaderWorkerSet", "\(set.value)[\(index.value)]", uid: nil, label: set)
         } else if let group = Self.groupLabels.first(where: { label($0.key) != nil }), let found = label(group.key) {
             join(group.kind, found.value, uid: label("jobset.sigs.k8s.io/jobset-uid")?.value, label: found)
-        } else if let controller, Self.replicaKinds.contains(controller.kind) {
-            kind = controller.kind
-            name = controller.name
-            uid = controller.uid
-            // A rollout replaces the ReplicaSet, and the Deployment remains the same work.
-            if let hash = label("pod-template-hash")?.value, name.hasSuffix("-\(hash)") {
-                kind = "Deployment"
-                name = String(name.dropLast(hash.count + 1))
-                uid = nil
-            }
+        } else if let controller, Self.replicaKinds.contains(controller.kind), let workload = pod.workload {
+            (kind, name) = workload
+            uid = kind == controller.kind ? controller.uid : nil
         } else if let job = label("training.kubeflow.org/job-name"), controller?.kind == "Job" {
             // The launcher of an MPIJob belongs to a Job, and its workers to the MPIJob.
             join("MPIJob", job.value, uid: nil, label: job)
@@ -79,9 +67,9 @@ package struct WorkOwner: Sendable, Hashable {
     }
 
     /// Schedulers also put replicas into such groups, so it counts only for pods without an owner.
-    private static func scheduledGroup(of pod: JSONValue) -> String? {
-        pod[path: "spec", "schedulingGroup", "podGroupName"]?.stringValue
-            ?? groupAnnotations.lazy.compactMap { pod[path: "metadata", "annotations", $0]?.stringValue }.first
+    private static func scheduledGroup(of pod: PodView) -> String? {
+        pod.spec[path: "schedulingGroup", "podGroupName"]?.stringValue
+            ?? groupAnnotations.lazy.compactMap(pod.annotation).first
     }
 
     /// Orders owners the same way in every process.

@@ -55,6 +55,9 @@ struct AdmissionPipeline: Sendable {
             throw TerminalError(ControllerError.notAdmitting("\(request.holder.kind.kind) \(request.holder.key)"))
         }
         await context.cluster.workloads.refreshUnwatched()
+        var (request, hasPassed) = (request, false)
+        request.change = context.recentStops.reserve(request.change, under: context.cluster.policySetNow, at: now)
+        defer { context.recentStops.settle(request.change, hasPassed: hasPassed) }
         // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
         let first: Judgment
         switch judge(request, isStored: true, at: now) {
@@ -84,7 +87,8 @@ struct AdmissionPipeline: Sendable {
         switch decided {
         case .failure(let stop): return .failure(stopped(stop, request, at: now))
         case .success(let passed):
-            if write == .written { recordVerdict(passed.result, of: request, at: now) }
+            hasPassed = write == .written
+            if hasPassed { recordVerdict(passed.result, of: request, at: now) }
             return .success((passed, write ?? .outdated))
         }
     }

@@ -48,7 +48,7 @@ struct AdmissionRequest: Sendable {
     /// The object whose status stores the admission.
     let holder: ReservationHolder
     let metadata: ObjectMeta
-    let change: ChangeRequest
+    var change: ChangeRequest
     let basis: Basis
     /// For a direct write that passes as a step of its task: the name of the object that it creates, by its change.
     var createdNames: [String: String] = [:]

@@ -94,6 +94,13 @@ struct WriteAnswer: Sendable, Hashable {
         WriteAnswer(refusal: Status(code: 403, reason: "Forbidden", message: message))
     }
 
+    /// Interlock could not decide, and time will not change that. The code is the same, because alerts count both by it.
+    static func impossible(_ reason: String) -> WriteAnswer {
+        let message =
+            "Interlock cannot evaluate this write, so nothing was changed: \(reason). Repeating it will not help; correct the write, or tell a human."
+        return WriteAnswer(refusal: Status(code: 503, reason: "ServiceUnavailable", message: message))
+    }
+
     /// Interlock could not decide, and may be able to later.
     static func undecided(_ reason: String) -> WriteAnswer {
         let message =

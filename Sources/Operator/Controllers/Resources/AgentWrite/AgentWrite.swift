@@ -70,9 +70,12 @@ struct AgentWrite: Sendable {
         }
         let digest = ContentDigest.sha256(.array([.string(review.user), requested.json] + salt)).suffix(8)
         let stem: String =
-            title.map { text in String(text.replacingScalars { $0 == " " ? "-" : nil }.prefix(40)) }
+            title.map { text in
+                String(String(text.prefix { $0 != "," }).replacingScalars { $0 == " " ? "-" : nil }.prefix(40))
+            }
             ?? "\(writes[0].verb.rawValue.lowercased())-\(writes[0].target.name.prefix(32))"
-        var metadata = ObjectMeta(name: ObjectName.derived(from: stem, suffix: digest), namespace: namespace)
+        var metadata = ObjectMeta(
+            name: ObjectName.derived(from: ObjectName.stem(of: stem), suffix: digest), namespace: namespace)
         metadata.annotations = [
             InterlockKey.requestedBy: review.user,
             InterlockKey.requestedByGroups: review.groups.joined(separator: "\n"),

@@ -145,7 +145,7 @@ extension WriteJudge {
             TargetKind.grantable.contains(write.write.target.kind)
         {
             verdict.advice.append(
-                "If more such writes will follow, or the name changes each time, ask the approver to make it a grant, or run: interlock grant request --help"
+                "If more such writes will follow, or the name changes each time, ask the approver in your justification to make it a grant."
             )
         }
         let (task, place) = ("agenttask/\(key.name)", "-n \(key.namespace)")

@@ -45,15 +45,16 @@ struct WriteJudge: Sendable {
             verdict = stop
         } else if review.isOfHelmHistory {
             do { verdict = try await self.verdict(onHistory: write) } catch {
-                verdict = WriteVerdict(.undecided, because: Self.cause(error))
+                verdict = WriteVerdict(failingWith: error)
             }
+            verdict.advice += await followHistory(write, passes: verdict.passes)
         } else if let label = write.unplannedChange(amongLabels: policies.selectedLabels) {
             verdict = WriteVerdict(
                 .denied, because: "a GuardPolicy selects objects by the label \(label), so only a human can change it")
             verdict.isAudited = isAudited
         } else if write.write.isEmpty {
             do { try await recordManagers(leftBy: write) } catch {
-                return review.answer(undecidedBecause: Self.cause(error), in: context.cluster)
+                return review.answer(failingWith: error, in: context.cluster)
             }
             return WriteAnswer()
         } else {
@@ -68,7 +69,7 @@ struct WriteJudge: Sendable {
                 case .new(let decided): verdict = decided
                 }
             } catch {
-                verdict = WriteVerdict(.undecided, because: Self.cause(error))
+                verdict = WriteVerdict(failingWith: error)
             }
             if verdict.outcome == .undecided { verdict.isAudited = isAudited }
         }
@@ -114,12 +115,7 @@ struct WriteJudge: Sendable {
                 )
             }
         }
-        return review.answer(undecidedBecause: Self.cause(error), in: context.cluster)
-    }
-
-    private static func cause(_ error: any Error) -> String {
-        guard let status = error as? Status, status.hasCode(.forbidden) else { return "\(error)" }
-        return "the controller lacks a permission, which an administrator must grant (\(status.message))"
+        return review.answer(failingWith: error, in: context.cluster)
     }
 
     /// What stops every write of the agent, also during an audit.
@@ -196,6 +192,13 @@ struct WriteJudge: Sendable {
             enforced.hold = verdict.hold
             return enforced
         }
+        if verdict.outcome == .approvalNeeded,
+            let task = approvedCommand(including: write.write, of: write, changes: request.changes)
+        {
+            var included: WriteVerdict = WriteVerdict(.approved).titled(as: verdict)
+            included.task = task.metadata.name
+            return included
+        }
         if verdict.outcome == .approvalNeeded || verdict.outcome == .denied, let input {
             verdict.advice += alternatives(to: input, outcome: verdict.outcome) + [gap].compactMap(\.self)
         }
@@ -225,6 +228,7 @@ struct WriteJudge: Sendable {
         switch pipeline.judge(request, isStored: true, at: context.now()) {
         case .success: return WriteVerdict(.allowed)
         case .failure(.refused(let result)): return WriteVerdict(result, on: write.request, of: write)
+        case .failure(.undecided(let reason)): return WriteVerdict(failingWith: reason)
         case .failure(let stop): return WriteVerdict(.undecided, because: stop.message)
         }
     }

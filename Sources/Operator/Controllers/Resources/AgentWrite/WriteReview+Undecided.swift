@@ -1,6 +1,7 @@
 import Findings
 import Gate
 import InterlockAPI
+import KubeClient
 import KubeCore
 import Planning
 
@@ -13,6 +14,12 @@ extension WriteReview {
             ? WriteAnswer(warnings: [WriteVerdict.unevaluated(because: reason)], isUnjudged: true) : .undecided(reason)
     }
 
+    func answer(failingWith error: any Error, in cluster: ClusterCache) -> WriteAnswer {
+        let verdict = WriteVerdict(failingWith: error)
+        return verdict.isPermanent && !isOnlyAudited(in: cluster)
+            ? .impossible(verdict.reason) : answer(undecidedBecause: verdict.reason, in: cluster)
+    }
+
     func isOnlyAudited(in cluster: ClusterCache) -> Bool {
         guard cluster.notReadyReason(among: [cluster.policies, cluster.agents, cluster.namespaces]) == nil else {
             return false
@@ -20,7 +27,7 @@ extension WriteReview {
         let (policies, sender) = (cluster.policySetNow, WriteSender(of: self, in: cluster))
         let request = outline(by: sender, in: cluster)
         return sender.agent?.isDenied != true && policies.halting(request) == nil
-            && policies.audits(request.changes[0], of: request)
+            && (isOfHelmHistory ? policies.onlyAudits(request) : policies.audits(request.changes[0], of: request))
     }
 
     /// Why the write is denied whatever its content is; nil if a policy lists its kind.
@@ -43,5 +50,23 @@ extension WriteReview {
         change.unprovenLabels.others = "the object was not read"
         return cluster.planner(in: sender.namespace).request(
             for: .object(uid: uid), by: sender.requester, changes: [change])
+    }
+}
+
+extension WriteVerdict {
+    init(failingWith error: any Error) {
+        self.init(.undecided, because: "\(error)")
+        switch error {
+        case let status as Status:
+            if status.isMissingRight {
+                reason = "the controller lacks a permission, which an administrator must grant (\(status.message))"
+            }
+            isPermanent =
+                [400, 403, 405, 413, 415, 422].contains(status.code) || status.message.contains("request is too large")
+        case let unread as NotReady: isPermanent = unread.isForbidden
+        case let target as UnavailableTarget: (reason, isPermanent) = (target.message, true)
+        case let failure as APIError: if case .invalidRequest = failure.cause { isPermanent = true }
+        default: break
+        }
     }
 }

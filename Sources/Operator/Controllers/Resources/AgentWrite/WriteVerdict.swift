@@ -27,6 +27,8 @@ struct WriteVerdict: Sendable {
     var shortages: [String] = []
     /// Whether the write passes whatever the outcome.
     var isAudited: Bool = false
+    /// Whether it stays undecided until somebody changes the write or the cluster.
+    var isPermanent: Bool = false
     /// Whether the statistics of a policy count it. The journal records it in any case.
     var isCounted: Bool = true
     /// Whether the refusal is also sent as warnings, for a client that drops the error.
@@ -55,7 +57,9 @@ struct WriteVerdict: Sendable {
         switch result.admission {
         case .admitted: self.init(.allowed)
         case .waiting:
-            let asking = summary.rules.filter { $0.decision == .requireApproval && $0.policy != RuleName.baseline }
+            let asking = summary.rules.filter {
+                $0.decision == .requireApproval && ($0.policy != RuleName.baseline || plan.impact < .high)
+            }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
             self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactText : reasons.joined(separator: "; "))
             let approvers = Set(
@@ -140,7 +144,7 @@ struct WriteVerdict: Sendable {
             let pending: [String] = shortages.map { "Interlock: \($0). The rest stay pending until the pool has room." }
             return WriteAnswer(warnings: warnings(headline, isDryRun: write.review.isDryRun) + pending + syncWarnings)
         }
-        guard outcome != .undecided else { return .undecided(reason) }
+        guard outcome != .undecided else { return isPermanent ? .impossible(reason) : .undecided(reason) }
         // `kubectl diff` is a dry run, and shows nothing if it fails.
         if outcome == .approvalNeeded, write.review.isDryRun {
             // The manual promises these first words to scripts that use a dry run as a gate.

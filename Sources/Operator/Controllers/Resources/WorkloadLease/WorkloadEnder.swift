@@ -69,7 +69,10 @@ struct WorkloadEnder: Sendable {
     }
 
     private func halt(of live: JSONValue) async throws -> String? {
-        guard try await pipeline.admission.knowsAllPolicies() else { throw ControllerError.outdatedPolicies }
+        // Any policy of the cluster can change at this moment, and the cache has it a round trip later.
+        var isCurrent: Bool = false
+        for _ in 0..<4 where !isCurrent { isCurrent = try await pipeline.admission.knowsAllPolicies() }
+        guard isCurrent else { throw ControllerError.outdatedPolicies }
         let ended: JSONValue = live.merging(patch: ["spec": .object(lease.ending.patch)])
         let change: TargetChange = ObjectWrite(from: live, to: ended).change(named: "lease")
         let halt: WriteObjection? = pipeline.admission.objection(

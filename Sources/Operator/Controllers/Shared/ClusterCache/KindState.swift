@@ -43,6 +43,7 @@ enum KindState: Sendable, Hashable {
                     watched.kind, as: watched.role, in: namespace,
                     because: "the controller needs permission to list and watch \(resource)")
                 unread.linksPods = watched.linksPods
+                unread.isForbidden = true
                 unread.since = since
                 return unread
             }

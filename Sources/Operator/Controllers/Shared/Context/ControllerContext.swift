@@ -15,6 +15,8 @@ struct ControllerContext: Sendable {
     let confirmedTasks = ConfirmedTasks()
     let pendingWrites: PendingWrites = PendingWrites()
     let recentRequests: RecentRequests = RecentRequests()
+    let recentStops: RecentStops = RecentStops()
+    let helmCommands: HelmCommands = HelmCommands()
     let grantTurns: GrantTurns = GrantTurns()
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let recentEvictions: RecentEvictions = RecentEvictions()

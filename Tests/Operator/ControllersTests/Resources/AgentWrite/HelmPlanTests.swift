@@ -3,6 +3,7 @@ import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
+import Planning
 import Testing
 import Text
 
@@ -89,6 +90,44 @@ struct HelmPlanTests {
                 $0.status.groups.contains { $0.changes.count == 2 && $0.operation == "Delete" }
             }
         }
+    }
+
+    @Test(
+        "of 500 objects, only the changed one is planned, also if the version of the chart changes", arguments: [1, 2])
+    func largeRelease(version: Int) throws {
+        func manifest(_ version: Int, last: String) throws -> [HelmDocument] {
+            try HelmDocument.all(
+                in: (1...500).map {
+                    "---\nkind: ConfigMap\nmetadata: {name: c\($0), labels: {helm.sh/chart: v\(version)}}\ndata: {a: x, a: \($0 == 500 ? last : "b")}\n"
+                }.joined())
+        }
+        let steps = try HelmStep.all(
+            from: manifest(1, last: "b"), to: manifest(version, last: "c"), failed: nil, hooks: [])
+        #expect(steps.map { $0.manifest["data"] } == [["a": "c"]])
+    }
+
+    @Test("a record with too many values is not parsed, and the answer says so")
+    func manyValues() async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            let record = Self.record(
+                "pending-install", [.array(Array(repeating: 0, count: HelmParser.maximumValues + 1))])
+            let answer = try await Self.send("CREATE", ["object": record], on: stage)
+            #expect(answer.refusal == nil && answer.warnings.contains { $0.contains("values would have to be read") })
+        }
+    }
+
+    @Test(
+        "any name of a Role gives a valid name for its task",
+        arguments: ["web:leader", "Web Reader", "a..b", "a-.b", "é", ":"])
+    func names(name: String) {
+        let task = ObjectName.derived(from: ObjectName.stem(of: "create-\(name)"), suffix: "1")
+        #expect(task.wholeMatch(of: /[a-z]+(-[a-z0-9]+)+/) != nil)
+    }
+
+    @Test(
+        "only an error that can pass is temporary", arguments: [(403, true), (422, true), (429, false), (500, false)])
+    func permanence(code: Int, isPermanent: Bool) {
+        #expect(WriteVerdict(failingWith: Status(code: code, reason: "", message: "")).isPermanent == isPermanent)
     }
 
     @Test("a record that lies or cannot be read opens nothing", arguments: [nil, "AAAA", "SDRzSUFBQUFBQUFBQQ=="])

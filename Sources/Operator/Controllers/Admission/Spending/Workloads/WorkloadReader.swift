@@ -79,7 +79,10 @@ package struct WorkloadReader: Sendable {
         }
         if let queue = change.queue, kinds.shapes(of: change).after?.mayCost == true {
             let found: [JSONValue]? = try await remembered("LocalQueue/\(queue)") {
-                try await unlessForbidden { JSONValue.array(try await flavors(ofQueue: queue)) }
+                // Stopping must not wait for a queue.
+                do { return try await unlessForbidden { JSONValue.array(try await flavors(ofQueue: queue)) } } catch
+                    where change.onlyRemovesReplicas || change.onlySuspends
+                { return nil }
             }?.arrayValue
             // A queue that is unreadable, or is created later, can have a flavor that tolerates any taint.
             let isUnknown: Bool = found == nil || (found == [] && change.kind != .cronJob)
@@ -115,32 +118,32 @@ package struct WorkloadReader: Sendable {
     func withNeighbors(_ change: TargetChange, under policies: PolicySet) async throws -> TargetChange {
         var change = change
         while let query = policies.openQueries(about: change).first {
-            let labels: [String] = query.labels.map { "\($0.key)=\($0.value)" }.sorted()
-            let answer: Neighbors.Answer
-            do {
-                let selector: String? = labels.isEmpty ? nil : labels.joined(separator: ",")
-                answer = .found(try await client.list(query.kind, in: namespace, labelled: selector))
-            } catch let status as Status where status.hasCode(.forbidden, .notFound) {
-                answer = status.hasCode(.forbidden) ? .forbidden : .found([])
-            }
-            change.state.neighbors.answers[query] = answer
+            change.state.neighbors.answers[query] = try await answer(to: query)
         }
         return change
     }
 
-    /// Whether a change gives a workload the pod template of its previous revision.
-    func isUndo(_ change: TargetChange) async throws -> Bool {
-        guard change.kind.group == "apps", let uid = change.targetUID, let template = change.after?["template"],
-            template != change.before?["template"]
-        else { return false }
-        let kind = WorkloadRevisions.kind(for: change.kind.name)
-        let labels = change.before?[path: "selector", "matchLabels"]?.objectValue?.map {
-            "\($0.key)=\($0.value.stringValue ?? "")"
+    /// The change with the revisions of its target, and with whether it returns to the previous one.
+    func withRevisions(_ change: TargetChange) async throws -> TargetChange {
+        guard let query = change.revisionQuery, let uid = change.targetUID, let template = change.after?["template"]
+        else { return change }
+        var change = change
+        change.state.neighbors.answers[query] = try await answer(to: query)
+        if case .found(let revisions)? = change.state.neighbors.answers[query] {
+            change.state.restoresRevision = WorkloadRevisions(revisions, ownedBy: uid).isPrevious(template)
         }
-        let revisions = try await unlessForbidden {
-            try await client.list(kind, in: namespace, labelled: labels?.joined(separator: ","))
+        return change
+    }
+
+    private func answer(to query: Neighbors.Query) async throws -> Neighbors.Answer {
+        let labels: [String] = query.labels.map { "\($0.key)=\($0.value)" }.sorted()
+        do {
+            return .found(
+                try await client.list(
+                    query.kind, in: namespace, labelled: labels.isEmpty ? nil : labels.joined(separator: ",")))
+        } catch let status as Status where status.hasCode(.forbidden, .notFound) {
+            return status.hasCode(.forbidden) ? .forbidden : .found([])
         }
-        return WorkloadRevisions(revisions ?? [], ownedBy: uid).isPrevious(template)
     }
 
     /// A workload as it is now; nil if it is gone.
@@ -264,6 +267,8 @@ package struct WorkloadReader: Sendable {
 }
 
 extension TargetChange {
+    fileprivate var onlySuspends: Bool { before != after && before?.merging(patch: ["suspend": true]) == after }
+
     fileprivate var onlyRemovesReplicas: Bool {
         if operation == .delete { return true }
         guard let old = before?["replicas"]?.integerValue, let new = after?["replicas"]?.integerValue else {

@@ -49,13 +49,13 @@ enum JobMachine {
         let end = job.jobEnd
         result.endedAt = end.flatMap { time(job[path: "status", "completionTime"]) ?? $0.lastTransitionTime }
         // A pod that is being deleted no longer shows why it did not start.
-        let current = pods.filter { $0[path: "metadata", "deletionTimestamp"] == nil }.map(PodState.init)
+        let current = pods.filter { $0[path: "metadata", "deletionTimestamp"] == nil }.map(PodView.init)
         if !current.isEmpty {
             result.reason = job.isTrue(condition: "Complete") ? nil : current.lazy.compactMap(\.problem).first
         } else if pods.isEmpty, job[path: "status", "failed"] == nil, let refusal = refusal(in: events) {
             result.reason = refusal
         }
-        let programs = pods.map(PodState.init).flatMap(\.programs).filter(hasStarted)
+        let programs = pods.map(PodView.init).flatMap(\.programs).filter(hasStarted)
         if result.ranFrom == nil, !programs.isEmpty || job.isTrue(condition: "Complete") {
             let starts = programs.compactMap { program in
                 time(
@@ -82,7 +82,7 @@ enum JobMachine {
     /// The container that has the result: one that runs, or else the last that failed, or the last that ended. Nil if none has
     /// started.
     static func lastContainer(of pods: [JSONValue]) -> (pod: String, status: JSONValue)? {
-        let all = pods.map(PodState.init).flatMap { pod in
+        let all = pods.map(PodView.init).flatMap { pod in
             pod.programs.filter(hasStarted).map { (pod: pod.name, status: $0) }
         }
         func end(_ status: JSONValue) -> String { status[path: "state", "terminated", "finishedAt"]?.stringValue ?? "" }

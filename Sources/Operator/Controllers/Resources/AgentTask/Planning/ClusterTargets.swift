@@ -114,8 +114,8 @@ struct ClusterTargets: TargetSource, ClusterTargetSource {
         try descriptions.answer(to: change.name) { [access, policies] in
             var change = try await access.workloads.described(change, isForApproval: isForApproval)
             if change.through == nil, policies.mayBeUndo(change, in: access.task.namespace) {
-                change.state.restoresRevision = try await access.workloads.isUndo(change)
-                change.state.isUndo = change.state.restoresRevision && policies.allowsUndo(of: change.kind)
+                change = try await access.workloads.withRevisions(change)
+                change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
             }
             return try await access.workloads.withNeighbors(change, under: policies)
         }

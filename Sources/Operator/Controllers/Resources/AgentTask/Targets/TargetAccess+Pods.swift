@@ -19,7 +19,7 @@ extension TargetAccess {
             ready.message += "; the controller needs permission to list pods to report the cause"
             return live.with(ready)
         }
-        guard let cause = ObjectReadiness.cause(in: pods.map(PodState.init)) else { return live }
+        guard let cause = ObjectReadiness.cause(in: pods.map(PodView.init)) else { return live }
         ready.message = cause
         return live.with(ready)
     }

@@ -58,7 +58,9 @@ struct TargetAccess: Sendable {
             throw UnavailableTarget(message: "the API server does not serve this kind")
         }
         let key = ObjectKey(namespace: kind.isNamespaced ? task.namespace : "", name: name ?? target.name)
-        return try await context.client.get(ResourceReference(kind: kind, key: key))
+        let live: JSONValue? = try await context.client.get(ResourceReference(kind: kind, key: key))
+        // Before the attempt, which has the name, such an object is the hook of an earlier revision.
+        return name == nil && live?.isHelmHook == true && write.createsHook ? nil : live
     }
 
     var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }

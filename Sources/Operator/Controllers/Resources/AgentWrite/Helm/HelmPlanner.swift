@@ -19,47 +19,80 @@ struct HelmPlanner: Sendable {
     let policies: PolicySet
     let namespace: String
 
-    /// Without those that change nothing.
-    func writes(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> [ObjectWrite] {
-        let before: [JSONValue] =
-            switch command {
-            case .install: []
-            case .uninstall: release.objects
-            case .upgrade: try await previous(to: release, prefersDeployed: true)?.objects ?? []
-            case .rollback: try await previous(to: release, prefersDeployed: false)?.objects ?? []
-            }
-        let after: [JSONValue] = command == .uninstall ? [] : release.objects
-        func counterpart(of manifest: JSONValue, in all: [JSONValue]) -> JSONValue? {
-            all.first { ChangeTarget(ofManifest: $0).isSameObject(as: ChangeTarget(ofManifest: manifest)) }
-        }
-        var writes: [ObjectWrite?] = []
-        for manifest in after {
-            writes.append(try await write(of: manifest, after: counterpart(of: manifest, in: before)))
-        }
-        for manifest in before where counterpart(of: manifest, in: after) == nil {
-            writes.append(try await deletion(of: manifest))
-        }
-        // Helm deletes an existing hook and creates it again, and a task has only one write for each object.
-        for hook in release.hookObjects(of: command) {
-            guard case .found(_, nil) = try await place(of: hook) else { continue }
-            writes.append(try await write(of: hook, after: nil))
-        }
-        return writes.compactMap(\.self).filter { !$0.isEmpty && !$0.isDeletionUnderWay }
+    /// By API version and kind. Discovery is asked once for each.
+    private var kinds: [[String]: ResourceKind] = [:]
+
+    init(client: ReadingClient, policies: PolicySet, namespace: String) {
+        (self.client, self.policies, self.namespace) = (client, policies, namespace)
     }
 
-    /// The revision with which Helm compares the new one.
-    private func previous(to release: HelmRelease, prefersDeployed: Bool) async throws -> HelmRelease? {
-        var latest: JSONValue?
+    /// Without those that change nothing.
+    func writes(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> [ObjectWrite] {
+        let (before, failed) = try await manifests(before: command, of: release)
+        let steps: [HelmStep] = try HelmStep.all(
+            from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
+            hooks: release.hookDocuments(of: command))
+        var planner: HelmPlanner = self
+        for name in Set(steps.map { Self.kindName(of: $0.manifest) }) {
+            planner.kinds[name] = try await client.resourceKind(name[1], apiVersion: name[0])
+        }
+        let writes: [ObjectWrite] = try await steps.mapConcurrently(planner.write(for:)).compactMap(\.self).filter {
+            !$0.isEmpty && !$0.isDeletionUnderWay
+        }
+        guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
+        return writes
+    }
+
+    private static func kindName(of manifest: JSONValue) -> [String] {
+        [manifest["apiVersion"]?.stringValue ?? "v1", manifest["kind"]?.stringValue ?? ""]
+    }
+
+    /// The manifest with which Helm compares the new one, and that of the last attempt if it has failed.
+    private func manifests(before command: HelmRelease.Command, of release: HelmRelease) async throws -> (
+        compared: [HelmDocument], failed: [HelmDocument]?
+    ) {
+        guard command == .upgrade || command == .rollback else {
+            return (command == .install ? [] : release.documents, nil)
+        }
+        var latest: [HelmDocument]?
         for revision in (max(1, release.revision - Self.longestSearch)..<release.revision).reversed() {
             let key = ObjectKey(
                 namespace: namespace, name: HelmRelease.secretName(of: release.name, revision: revision))
             guard let secret = try await client.get(ResourceReference(kind: .secret, key: key)) else { continue }
-            if !prefersDeployed || secret[path: "metadata", "labels", "status"] == "deployed" {
-                return try HelmRelease(secret: secret)
+            guard secret[path: "metadata", "labels", "status"] == "deployed" else {
+                latest = try latest ?? HelmRelease(secret: secret).documents
+                continue
             }
-            latest = latest ?? secret
+            let deployed: [HelmDocument] = try HelmRelease(secret: secret).documents
+            if command == .rollback, let latest { return (latest, deployed) }
+            return (deployed, latest)
         }
-        return try latest.map(HelmRelease.init)
+        // Nothing was ever deployed, so any object can be missing.
+        return (latest ?? [], [])
+    }
+
+    private func write(for step: HelmStep) async throws -> ObjectWrite? {
+        switch step {
+        case .apply(let manifest, let earlier): try await write(of: manifest, after: earlier)
+        case .delete(let manifest): try await deletion(of: manifest)
+        case .hook(let manifest): try await creation(ofHook: manifest)
+        }
+    }
+
+    private func creation(ofHook manifest: JSONValue) async throws -> ObjectWrite? {
+        guard case .found(let reference, let live) = try await place(of: manifest) else { return nil }
+        guard let live else { return try await write(of: manifest, after: nil) }
+        guard live.isHelmHook else { return nil }
+        if ProtectedKinds.isOpenable(ChangeTarget(ofManifest: manifest).kind) {
+            return ObjectWrite(from: nil, to: Self.stored(manifest))
+        }
+        // Under its own name, the dry run would be an update of the earlier hook.
+        let key = ObjectKey(
+            namespace: reference.key.namespace, name: ObjectName.derived(from: reference.key.name, suffix: "dry-run"))
+        let result: JSONValue = try await client.dryRun(
+            ResourceReference(kind: reference.kind, key: key),
+            manifest.merging(patch: ["metadata": ["name": .string(key.name)]]), as: "helm", isForced: true)
+        return ObjectWrite(from: nil, to: result.merging(patch: ["metadata": ["name": .string(reference.key.name)]]))
     }
 
     private enum Place {
@@ -72,8 +105,8 @@ struct HelmPlanner: Sendable {
 
     private func place(of manifest: JSONValue) async throws -> Place {
         let target = ChangeTarget(ofManifest: manifest)
-        guard ObjectName.isPossible(target.name),
-            let kind = try await client.resourceKind(target.kind.name, apiVersion: target.apiVersion ?? "v1"),
+        guard ObjectName.isPossible(target.name.replacing(" ", with: "-")),
+            let kind = kinds[Self.kindName(of: manifest)],
             !kind.isNamespaced || ["", namespace].contains(manifest[path: "metadata", "namespace"]?.stringValue ?? "")
         else { return .outside }
         guard ProtectedKinds.reason(target.kind) == nil || policies.opens(protected: target.kind) else {
@@ -150,5 +183,22 @@ struct HelmPlanner: Sendable {
             .array(subjects.map { $0.merging(patch: ["apiGroup": $0["kind"] == "ServiceAccount" ? .null : group]) })
         }
         return object
+    }
+}
+
+extension Array where Element: Sendable {
+    /// Keeps the order, and has a few requests under way at a time.
+    func mapConcurrently<Value: Sendable>(_ transform: @escaping @Sendable (Element) async throws -> Value) async throws
+        -> [Value]
+    {
+        try await withThrowingTaskGroup(of: (Int, Value).self) { group in
+            var results: [(Int, Value)] = []
+            for (index, element) in enumerated() {
+                if index >= 8, let result = try await group.next() { results.append(result) }
+                group.addTask { (index, try await transform(element)) }
+            }
+            for try await result in group { results.append(result) }
+            return results.sorted { $0.0 < $1.0 }.map(\.1)
+        }
     }
 }

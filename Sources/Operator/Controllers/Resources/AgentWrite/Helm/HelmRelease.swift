@@ -3,7 +3,6 @@ import InterlockAPI
 import JSON
 import KubeCore
 import Text
-import YAML
 
 /// One revision of a release, as Helm 3 and 4 store it in a Secret. An agent writes it, so nothing in it is trusted.
 struct HelmRelease: Sendable {
@@ -15,57 +14,87 @@ struct HelmRelease: Sendable {
         case uninstall = "uninstalling"
 
         var word: String { self == .uninstall ? "uninstall" : String(rawValue.dropFirst("pending-".count)) }
+
+        /// Approvers read it and their approval binds it, so it says whether the way back is included.
+        func objective(for release: String) -> String {
+            "helm \(word) \(release)" + (self == .install || self == .upgrade ? ", and its rollback if it fails" : "")
+        }
     }
 
-    struct Unreadable: Error {}
-
     static let secretPrefix: String = "sh.helm.release.v1."
-    /// A Secret has at most 1 MiB, and manifests shrink to about a tenth.
-    private static let maximumBytes: Int = 16 << 20
+    /// A Secret has at most 1 MiB, and a release shrinks to about an eighth.
+    private static let maximumBytes: Int = 8 << 20
 
     let name: String
     let revision: Int
-    let status: String
-    let objects: [JSONValue]
-    private let hooks: [(events: [JSONValue], objects: [JSONValue])]
+    /// The YAML documents of its manifest, unparsed, because most of them do not change.
+    let documents: [HelmDocument]
+    private let hooks: [(events: [JSONValue], manifest: String)]
 
-    init(secret: JSONValue) throws {
-        // Kubernetes encodes the value once more.
-        guard let outer = secret[path: "data", "release"]?.stringValue.flatMap({ Base64.decode($0.utf8) }),
-            let packed = Base64.decode(outer)
-        else { throw Unreadable() }
-        let isCompressed: Bool = packed.starts(with: [0x1f, 0x8b])
-        let record = try JSONValue(parsing: isCompressed ? try Gzip.inflated(packed, limit: Self.maximumBytes) : packed)
+    init(secret: JSONValue) throws(HelmGap) {
+        let record: JSONValue = try Self.record(in: secret)
         guard let name = record["name"]?.stringValue, let revision = record["version"]?.integerValue,
             secret[path: "metadata", "name"] == .string(Self.secretName(of: name, revision: Int(clamping: revision))),
             revision > 0
-        else { throw Unreadable() }
+        else { throw .unreadable }
         self.name = name
         self.revision = Int(clamping: revision)
-        status = secret[path: "metadata", "labels", "status"]?.stringValue ?? ""
-        objects = try Self.objects(in: record["manifest"])
-        hooks = try (record["hooks"]?.arrayValue ?? []).map {
-            ($0["events"]?.arrayValue ?? [], try Self.objects(in: $0["manifest"]))
+        documents = try HelmDocument.all(in: record["manifest"]?.stringValue ?? "")
+        hooks = (record["hooks"]?.arrayValue ?? []).map {
+            ($0["events"]?.arrayValue ?? [], $0["manifest"]?.stringValue ?? "")
         }
+    }
+
+    private static func record(in secret: JSONValue) throws(HelmGap) -> JSONValue {
+        // Kubernetes encodes the value once more.
+        guard let outer = secret[path: "data", "release"]?.stringValue.flatMap({ Base64.decode($0.utf8) }),
+            var bytes = Base64.decode(outer)
+        else { throw .unreadable }
+        do throws(CompressionError) {
+            if bytes.starts(with: [0x1f, 0x8b]) { bytes = try Gzip.inflated(bytes, limit: maximumBytes) }
+        } catch {
+            guard case .tooLarge = error else { throw .unreadable }
+            throw HelmGap("its record is larger than \(maximumBytes >> 20) MiB")
+        }
+        guard hasFewValues(bytes) else { throw .tooManyValues }
+        do { return try JSONValue(parsing: bytes) } catch { throw .unreadable }
+    }
+
+    /// A parsed value takes many times the memory of its text, so a limit in bytes is not enough.
+    private static func hasFewValues(_ json: [UInt8]) -> Bool {
+        var (index, count, isInText) = (0, 0, false)
+        let (quote, backslash, comma, colon, bracket) = (
+            UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: ","), UInt8(ascii: ":"), UInt8(ascii: "[")
+        )
+        while index < json.count, count <= HelmParser.maximumValues {
+            let byte: UInt8 = json[index]
+            if byte == quote { isInText.toggle() }
+            if !isInText, byte == comma || byte == colon || byte == bracket { count += 1 }
+            index += byte == backslash ? 2 : 1
+        }
+        return count <= HelmParser.maximumValues
     }
 
     static func secretName(of release: String, revision: Int) -> String { "\(secretPrefix)\(release).v\(revision)" }
 
-    /// The objects of the hooks that a command has yet to run when it writes its record.
-    func hookObjects(of command: Command) -> [JSONValue] {
+    /// The hooks that a command has yet to run when it writes its record.
+    func hookDocuments(of command: Command) -> [HelmDocument] {
         let phases: [String] = command == .uninstall ? ["post-delete"] : ["pre-", "post-"].map { $0 + command.word }
-        return hooks.filter { $0.events.contains { phases.contains($0.stringValue ?? "") } }.flatMap(\.objects)
+        return hooks.filter { $0.events.contains { phases.contains($0.stringValue ?? "") } }.map {
+            HelmDocument(text: $0.manifest)
+        }
     }
+}
 
-    private static func objects(in manifest: JSONValue?) throws -> [JSONValue] {
-        let bytes = Array((manifest?.stringValue ?? "").utf8)
-        return try YAMLParser.documents(
-            in: bytes, source: "the manifest", limits: YAMLLimits(maximumBytes: max(1, bytes.count))
-        ).flatMap { document -> [JSONValue] in
-            let isList: Bool = document.value["kind"]?.stringValue?.hasSuffix("List") == true
-            return (isList ? document.value["items"]?.arrayValue : nil) ?? [document.value]
-        }.filter { $0[path: "metadata", "name"]?.stringValue != nil }
-    }
+/// Why a release is judged one object at a time. It never quotes a parser, whose message could contain a value of the chart.
+struct HelmGap: Error {
+    let message: String
+
+    init(_ message: String) { self.message = message }
+
+    static let unreadable = HelmGap("its record cannot be read")
+    static let tooManyValues = HelmGap("more than \(HelmParser.maximumValues) values would have to be read")
+    static let tooManyObjects = HelmGap("it changes more than \(RequestedWrite.maximumInTask) objects")
 }
 
 extension ChangeTarget {

@@ -7,31 +7,31 @@ import Providers
 /// Helm writes its release record before any object, and the record contains the manifest. Judging it as the whole plan
 /// stops a command before it has changed anything. See `docs/decisions/0045`.
 extension WriteJudge {
+    /// Leaves the rest of the webhook's time for the verdict and its task.
+    private static let planningTime: Duration = .seconds(8)
+
     /// The verdict on a write to Helm's history. Halts and disabled agents are checked before.
     func verdict(onHistory write: AgentWrite) async throws -> WriteVerdict {
         if let problem = problem(withAgentOf: write) { return problem }
-        let review: WriteReview = write.review
-        let status: String =
-            (review.object ?? review.oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? ""
-        let command: HelmRelease.Command? = HelmRelease.Command(rawValue: status)
         var verdict = WriteVerdict(.allowed)
         verdict.isCounted = false
-        if write.write.verb == .delete, status == "deployed" {
-            guard case .success(let (release, left)) = try await plan(.uninstall, of: write), !left.isEmpty,
-                left.contains(where: { $0.stored?[path: "metadata", "uid"] != nil })
-            else { return verdict }
-            return WriteVerdict(
-                .denied,
-                because:
-                    "release \(release.name.prefix(53)) still has objects, and Helm needs this record to manage them",
-                advice: ["To remove the release, run helm uninstall."])
+        // An audit records each write when it arrives.
+        if context.cluster.policySetNow.onlyAudits(write.request) { return verdict }
+        if write.write.verb == .delete, write.review.releaseStatus == "deployed" {
+            return try await refusal(toDeleteRecord: write) ?? verdict
         }
-        guard let command, write.write.verb == (command == .uninstall ? .update : .create) else { return verdict }
-        context.recentRequests.forgetStop(of: review.user, in: write.namespace)
-        switch try await plan(command, of: write) {
-        case .failure(let gap): verdict.advice = ["Interlock judges this release one object at a time: \(gap.message)"]
-        case .success(let (release, writes)):
-            if let refusal = try await refusal(of: writes, command, of: release, sentWith: write) { return refusal }
+        guard let command = write.helmCommand else { return verdict }
+        // With --atomic, Helm removes a failed install without marking it as failed.
+        if command == .uninstall, write.review.oldObject?[path: "metadata", "labels", "status"] == "pending-install" {
+            context.helmCommands.note(write.release, hasFailed: true, at: context.now())
+        }
+        context.recentRequests.forgetStop(of: write.review.user, in: write.namespace)
+        do {
+            if let refusal = try await refusal(of: try await plan(command, of: write), command, sentWith: write) {
+                return refusal
+            }
+        } catch let gap as HelmGap {
+            verdict.advice = ["Interlock judges this release one object at a time: \(gap.message)"]
         }
         guard command == .uninstall else { return verdict }
         // Helm goes on without this mark. With it, a failed deletion would leave a release that nobody can upgrade.
@@ -40,56 +40,85 @@ extension WriteJudge {
         return verdict
     }
 
-    private struct Gap: Error {
-        let message: String
+    private func refusal(toDeleteRecord write: AgentWrite) async throws -> WriteVerdict? {
+        let left: [ObjectWrite]
+        do { left = try await plan(.uninstall, of: write).parts } catch is HelmGap { return nil }
+        guard left.contains(where: { $0.stored?[path: "metadata", "uid"] != nil }) else { return nil }
+        return WriteVerdict(
+            .denied,
+            because: "release \(write.release.name) still has objects, and Helm needs this record to manage them",
+            advice: ["To remove the release, run helm uninstall."])
     }
 
-    private func plan(_ command: HelmRelease.Command, of write: AgentWrite) async throws
-        -> Result<(HelmRelease, [ObjectWrite]), Gap>
-    {
-        let release: HelmRelease
-        do { release = try HelmRelease(secret: write.review.oldObject ?? write.review.object ?? [:]) } catch {
-            // The parser's message could quote a value of the chart.
-            return .failure(Gap(message: "its record cannot be read"))
-        }
-        let planner = HelmPlanner(
-            client: context.client, policies: context.cluster.policySetNow, namespace: write.namespace)
-        do {
-            let writes: [ObjectWrite] = try await planner.writes(of: command, release)
-            guard writes.count <= RequestedWrite.maximumInTask else {
-                return .failure(Gap(message: "it changes more than \(RequestedWrite.maximumInTask) objects"))
+    /// The record as the request for the writes that it announces. Throws a `HelmGap` past a limit.
+    private func plan(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
+        let late = HelmGap("it could not be planned within \(Self.planningTime.components.seconds) seconds")
+        return try await withThrowingTaskGroup(of: AgentWrite.self) { group in
+            group.addTask {
+                while !context.helmCommands.beginPlan(in: record.namespace) {
+                    try await clock.sleep(for: .milliseconds(20))
+                }
+                defer { context.helmCommands.endPlan(in: record.namespace) }
+                return try await planInTurn(command, of: record)
             }
-            return .success((release, writes))
-        } catch let status as Status where status.hasCode(.forbidden) {
-            return .failure(
-                Gap(
-                    message:
-                        "the controller lacks a permission; apply the output of interlock agent onboard --helm again"))
-        } catch let status as Status where (400..<429).contains(status.code) {
-            return .failure(Gap(message: "the API server rejects a dry run of one of its objects"))
-        } catch  where error is HelmRelease.Unreadable {
-            return .failure(Gap(message: "its previous record cannot be read"))
+            group.addTask {
+                try await clock.sleep(for: Self.planningTime)
+                throw late
+            }
+            defer { group.cancelAll() }
+            guard let whole = try await group.next() else { throw late }
+            return whole
         }
     }
 
-    /// Nil if all writes would pass, by the policies or as the steps of an admitted task.
-    private func refusal(
-        of writes: [ObjectWrite], _ command: HelmRelease.Command, of release: HelmRelease, sentWith record: AgentWrite
-    ) async throws -> WriteVerdict? {
-        guard !writes.isEmpty else { return nil }
-        var whole: AgentWrite = record.standing(
-            for: writes, titled: "helm \(command.word) \(release.name.prefix(53))", in: context.cluster)
-        whole.request.changes = []
-        for (write, requested) in zip(writes, whole.task.spec.writes) {
-            whole.request.changes += try await changes(of: write, named: requested.name, in: whole)
+    private func planInTurn(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
+        let planner = HelmPlanner(
+            client: context.client, policies: context.cluster.policySetNow, namespace: record.namespace)
+        let writes: [ObjectWrite]
+        do {
+            writes = try await planner.writes(
+                of: command, try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:]))
+        } catch let status as Status where status.isMissingRight {
+            throw HelmGap("the controller lacks a permission; apply the output of interlock agent onboard --helm again")
+        } catch let status as Status where (400..<429).contains(status.code) {
+            throw HelmGap("the API server rejects a dry run of one of its objects")
         }
+        return try await request(for: writes, command, sentWith: record)
+    }
+
+    private func request(for writes: [ObjectWrite], _ command: HelmRelease.Command, sentWith record: AgentWrite)
+        async throws -> AgentWrite
+    {
+        var whole: AgentWrite = record.standing(
+            for: writes, titled: command.objective(for: record.release.name), in: context.cluster)
+        let found: [[TargetChange]] = try await Array(zip(writes, whole.task.spec.writes)).mapConcurrently { [whole] in
+            try await changes(of: $0.0, named: $0.1.name, in: whole)
+        }
+        whole.request.changes = found.flatMap(\.self)
+        return whole
+    }
+
+    /// Nil if all writes would pass: by the policies, as the steps of an admitted task, or as its way back.
+    private func refusal(of whole: AgentWrite, _ command: HelmRelease.Command, sentWith record: AgentWrite) async throws
+        -> WriteVerdict?
+    {
+        let writes: [ObjectWrite] = whole.parts
+        guard !writes.isEmpty else { return nil }
         let earlier: AgentTask? = try await openTask(forAllOf: whole)
         if earlier?.status.phase == .applying { return nil }
         let policies: PolicySet = context.cluster.policySetNow
-        // An audit records each write when it arrives.
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
         if verdict.passes { return nil }
+        if verdict.outcome == .approvalNeeded {
+            let rest: [ObjectWrite] = writes.filter {
+                approvedCommand(including: $0, of: whole, changes: whole.request.changes) == nil
+            }
+            if rest.count < writes.count {
+                return try await refusal(
+                    of: try await request(for: rest, command, sentWith: record), command, sentWith: record)
+            }
+        }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
             verdict = try await askForApproval(of: whole, verdict, existing: earlier)
         }
@@ -124,7 +153,24 @@ extension WriteJudge {
     }
 }
 
+extension AgentWrite {
+    /// For a write to Helm's history: the command that it begins.
+    var helmCommand: HelmRelease.Command? {
+        HelmRelease.Command(rawValue: review.releaseStatus).flatMap {
+            write.verb == ($0 == .uninstall ? .update : .create) ? $0 : nil
+        }
+    }
+
+    var release: HelmCommands.Release {
+        let name: String = review.key.name.dropFirst(HelmRelease.secretPrefix.count).split(separator: ".").dropLast()
+            .joined(separator: ".")
+        return HelmCommands.Release(user: review.user, namespace: namespace, name: String(name.prefix(53)))
+    }
+}
+
 extension WriteReview {
+    var releaseStatus: String { (object ?? oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? "" }
+
     /// The type of a Secret cannot change, so either version of it will do.
     var isOfHelmHistory: Bool {
         resource.group.isEmpty && resource.plural == "secrets" && subresource.isEmpty

@@ -86,7 +86,7 @@ struct CauseTests {
     @Test("a workload names the pods that do not run, and why")
     func workload() {
         let crashing = Self.pod(["waiting": ["reason": "CrashLoopBackOff"]], name: "a", last: Self.outOfMemory)
-        func cause(_ pods: JSONValue...) -> String? { ObjectReadiness.cause(in: pods.map(PodState.init)) }
+        func cause(_ pods: JSONValue...) -> String? { ObjectReadiness.cause(in: pods.map(PodView.init)) }
         #expect(cause(Self.pod(["running": [:]]), Self.pod(["waiting": ["reason": "ContainerCreating"]])) == nil)
         #expect(cause(Self.unpulled) == "pod p is not ready: ImagePullBackOff: Back-off pulling image")
         #expect(

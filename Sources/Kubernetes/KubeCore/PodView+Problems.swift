@@ -1,27 +1,21 @@
 import JSON
 
 /// What the status of a pod says about why it does not run.
-package struct PodState: Sendable {
-    private let pod: JSONValue
-
-    package init(_ pod: JSONValue) { self.pod = pod }
-
-    package var name: String { pod[path: "metadata", "name"]?.stringValue ?? "" }
-
+extension PodView {
     /// The statuses of its containers, init containers first.
     package var containers: [JSONValue] {
-        ["initContainerStatuses", "containerStatuses"].flatMap { pod[path: "status", $0]?.arrayValue ?? [] }
+        ["initContainerStatuses", "containerStatuses"].flatMap { object[path: "status", $0]?.arrayValue ?? [] }
     }
 
     /// The statuses that can have the result of a Job: without sidecars, which are stopped after it, and without init containers
     /// that only prepared it.
     package var programs: [JSONValue] {
-        let sidecars = (pod[path: "spec", "initContainers"]?.arrayValue ?? [])
+        let sidecars = (object[path: "spec", "initContainers"]?.arrayValue ?? [])
             .filter { $0["restartPolicy"] == "Always" }.compactMap { $0["name"] }
-        let failed = (pod[path: "status", "initContainerStatuses"]?.arrayValue ?? []).filter { status in
+        let failed = (object[path: "status", "initContainerStatuses"]?.arrayValue ?? []).filter { status in
             !sidecars.contains(status["name"] ?? .null) && status[path: "state", "terminated", "exitCode"] ?? 0 != 0
         }
-        return failed + (pod[path: "status", "containerStatuses"]?.arrayValue ?? [])
+        return failed + (object[path: "status", "containerStatuses"]?.arrayValue ?? [])
     }
 
     /// Why a container cannot start or was killed, or why no node takes the pod; nil if nothing is known to be wrong.
@@ -37,11 +31,9 @@ package struct PodState: Sendable {
             if let end = Self.abnormalEnd(container[path: "state", "terminated"]) { return end }
         }
         // A pod that its node evicted or refused.
-        if let status = pod["status"], status["reason"]?.stringValue != nil { return Self.text(of: status) }
-        return pod.condition("PodScheduled", is: .no)?.message
+        if let status = object["status"], status["reason"]?.stringValue != nil { return Self.text(of: status) }
+        return object.condition("PodScheduled", is: .no)?.message
     }
-
-    package var isReady: Bool { pod.isTrue(condition: "Ready") }
 
     /// Nil for a program that ended by itself: its exit code says that.
     private static func abnormalEnd(_ terminated: JSONValue?) -> String? {

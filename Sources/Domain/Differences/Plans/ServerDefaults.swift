@@ -1,0 +1,134 @@
+import InterlockAPI
+import JSON
+
+/// What Kubernetes puts into a new object, and Interlock into the Job of a task. Only these values at these places count,
+/// whoever set them.
+struct ServerDefaults {
+    private typealias Places = [String: JSONObject]
+
+    private let places: Places
+
+    /// For the spec of a Job that a task runs.
+    static let ofTaskJob = ServerDefaults(
+        places: pod(at: "/template/spec", restarts: "Never", messages: "FallbackToLogsOnError").merging([
+            "": job(retries: 0)
+        ]) { $1 })
+
+    private init(places: Places) { self.places = places }
+
+    /// For the whole content of a direct write.
+    init(for kind: TargetKind) {
+        let name: String = kind.rawValue
+        let path: String? =
+            name == "Pod"
+            ? "/spec"
+            : name == "CronJob.batch"
+                ? "/spec/jobTemplate/spec/template/spec"
+                : ["apps", "batch"].contains(kind.group) ? "/spec/template/spec" : nil
+        places =
+            (path.map { Self.pod(at: $0, restarts: "Always", messages: "File").merging(Self.details(at: $0)) { $1 } }
+            ?? [:]).merging(Self.kinds[name] ?? [:]) { $1 }
+    }
+
+    private static let kinds: [String: Places] = [
+        "Job.batch": ["/spec": job(retries: 6)],
+        "CronJob.batch": ["/spec": ["failedJobsHistoryLimit": 1, "successfulJobsHistoryLimit": 3, "suspend": false]],
+        "Deployment.apps": [
+            "/spec": ["progressDeadlineSeconds": 600, "revisionHistoryLimit": 10],
+            "/spec/strategy": ["type": "RollingUpdate"],
+            "/spec/strategy/rollingUpdate": ["maxSurge": "25%", "maxUnavailable": "25%"],
+        ],
+        "StatefulSet.apps": [
+            "/spec": ["podManagementPolicy": "OrderedReady", "revisionHistoryLimit": 10],
+            "/spec/updateStrategy": ["type": "RollingUpdate"],
+            "/spec/updateStrategy/rollingUpdate": ["partition": 0, "maxUnavailable": 1],
+            "/spec/volumeClaimTemplates/spec": ["volumeMode": "Filesystem"],
+            "/spec/volumeClaimTemplates/status": ["phase": "Pending"],
+            "/spec/persistentVolumeClaimRetentionPolicy": ["whenDeleted": "Retain", "whenScaled": "Retain"],
+        ],
+        "DaemonSet.apps": [
+            "/spec": ["revisionHistoryLimit": 10], "/spec/updateStrategy": ["type": "RollingUpdate"],
+            "/spec/updateStrategy/rollingUpdate": ["maxSurge": 0, "maxUnavailable": 1],
+        ],
+        "Service": [
+            "/spec": [
+                "internalTrafficPolicy": "Cluster", "ipFamilyPolicy": "SingleStack", "sessionAffinity": "None",
+                "externalTrafficPolicy": "Cluster",
+            ], "/spec/ports": ["protocol": "TCP"],
+        ],
+    ]
+
+    private static func job(retries: JSONValue) -> JSONObject {
+        [
+            "backoffLimit": retries, "completionMode": "NonIndexed", "completions": 1, "manualSelector": false,
+            "parallelism": 1,
+            "podReplacementPolicy": "TerminatingOrFailed", "suspend": false,
+        ]
+    }
+
+    private static func pod(at path: String, restarts: JSONValue, messages: JSONValue) -> Places {
+        let pod: JSONObject = [
+            "dnsPolicy": "ClusterFirst", "restartPolicy": restarts, "schedulerName": "default-scheduler",
+            "securityContext": [:],
+            "terminationGracePeriodSeconds": 30, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority",
+            "priority": 0,
+        ]
+        let container: JSONObject = [
+            "imagePullPolicy": "IfNotPresent", "resources": [:], "terminationMessagePath": "/dev/termination-log",
+            "terminationMessagePolicy": messages,
+        ]
+        return [path: pod, path + "/containers": container, path + "/initContainers": container]
+    }
+
+    private static func details(at path: String) -> Places {
+        var places: Places = ["\(path)/containers/ports": ["protocol": "TCP"]]
+        for volume in ["secret", "configMap", "projected", "downwardAPI"] {
+            places["\(path)/volumes/\(volume)"] = ["defaultMode": 420]
+        }
+        for probe in ["liveness", "readiness", "startup"].map({ "\(path)/containers/\($0)Probe" }) {
+            places[probe] = ["failureThreshold": 3, "periodSeconds": 10, "successThreshold": 1, "timeoutSeconds": 1]
+            places[probe + "/httpGet"] = ["scheme": "HTTP"]
+        }
+        return places
+    }
+
+    /// A new object as its author would have written it.
+    func removed(from content: Comparison) -> Comparison { Self.pruned(marked(in: content)) }
+
+    private static func pruned(_ content: Comparison) -> Comparison {
+        var result: Comparison = content
+        switch content.content {
+        case .items(let items): result.content = .items(items.map(pruned))
+        case .members(let members) where !content.isDefault:
+            result.content = .members(
+                members.filter { !$0.value.isDefault }.map { member in
+                    var member = member
+                    member.value = pruned(member.value)
+                    return member
+                })
+        default: break
+        }
+        return result
+    }
+
+    /// The content with its defaults marked, and last in their objects, where they fold together.
+    func marked(in content: Comparison, at path: String = "") -> Comparison {
+        guard places.keys.contains(where: { $0.hasPrefix(path) }) else { return content }
+        var result: Comparison = content
+        switch content.content {
+        case .leaf, .note: break
+        case .items(let items): result.content = .items(items.map { marked(in: $0, at: path) })
+        case .members(var members):
+            for (index, member) in members.enumerated() where !member.key.contains("/") {
+                members[index].value = marked(in: member.value, at: "\(path)/\(member.key)")
+                guard let usual = places[path]?[member.key], case .leaf(nil, let after) = member.value.content else {
+                    continue
+                }
+                members[index].value.isDefault = after == Comparison.Value(json: usual)
+            }
+            result.content = .members(members.filter { !$0.value.isDefault } + members.filter(\.value.isDefault))
+            result.isDefault = !members.isEmpty && members.allSatisfy(\.value.isDefault)
+        }
+        return result
+    }
+}

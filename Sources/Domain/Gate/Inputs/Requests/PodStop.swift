@@ -1,0 +1,36 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Ready pods that another change is about to stop, although a list may still show them.
+package struct PodStop: Sendable, Hashable {
+    /// Of the pod, or else of the workload.
+    let kind: String
+    let name: String
+    /// For a pod, whose name a StatefulSet uses again.
+    var uid: String?
+    /// For a workload: the fewest ready pods that it keeps.
+    var remaining: Int = 0
+
+    func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
+
+    /// Whether a later change gives the workload more replicas again.
+    package func isUndone(by change: TargetChange) -> Bool {
+        isAbout(change) && change.through == nil
+            && change.after?["replicas"]?.integerValue ?? 0 > change.before?["replicas"]?.integerValue ?? 0
+    }
+
+    /// The same pods, of which those that stop are no longer ready.
+    ///
+    /// - Parameter spared: the UID of a pod that is taken to stay where that is open, because its deletion is the worse case then.
+    func applied(to pods: [PodView], sparing spared: String?) -> [PodView] {
+        func rank(_ pod: PodView) -> Int { kind == "StatefulSet" ? pod.ordinal : pod.uid == spared ? 0 : 1 }
+        let own: [PodView] = pods.filter {
+            $0.isServing && (uid == nil ? $0.workload ?? ("", "") == (kind, name) : $0.uid == uid)
+        }
+        let stopped = Set(own.sorted { rank($0) < rank($1) }.dropFirst(remaining).map(\.name))
+        return pods.map {
+            stopped.contains($0.name) ? PodView($0.object.merging(patch: ["status": ["conditions": []]])) : $0
+        }
+    }
+}

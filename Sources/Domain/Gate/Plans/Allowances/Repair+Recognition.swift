@@ -1,0 +1,92 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension EffectSearch {
+    mutating func searchRepair() -> Repair? {
+        guard change.before != nil else { return isRunOfCronJob() ? .run : nil }
+        guard change.changesTemplate, !change.state.isUndo, change.revisionQuery != nil, let live = livePods() else {
+            return nil
+        }
+        let ready = Set(live.pods.filter(\.isReady).map(\.revision))
+        // A pod that is only known from the status has no revision, and counts as one of the present template.
+        if live.replicas > 0, !ready.contains(""),
+            revisions().isLastReady(
+                change.after?["template"], insteadOf: change.before?["template"], ready: ready,
+                completed: change.state.status?["currentRevision"]?.stringValue)
+        {
+            return .revision
+        }
+        return ready.isEmpty && change.kind != .daemonSet && !Repair.move.fields(of: decoded).isEmpty ? .move : nil
+    }
+
+    /// The status of a CronJob does not list the Jobs that were started by hand.
+    private mutating func hasUnfinishedJob(_ cronJob: JSONValue) -> Bool {
+        answer(to: .jobs)?.contains { !$0.isFinishedJob && $0.owners.contains { $0.uid == cronJob.objectUID } } ?? true
+    }
+
+    /// A suspended CronJob is often a template that only a person should start, and one that forbids overlaps means it.
+    private mutating func isRunOfCronJob() -> Bool {
+        let others: [FieldDifference] = change.direct?.otherFields ?? []
+        guard change.kind == .job,
+            let name = others.first(where: {
+                $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/name")
+            })?.to,
+            let cronJob = answer(to: .cronJobs)?.first(where: { $0[path: "metadata", "name"] == name }),
+            let spec = cronJob["spec"],
+            let template = spec["jobTemplate"], spec["suspend"] != true,
+            spec["concurrencyPolicy"] ?? "Allow" == "Allow" || !hasUnfinishedJob(cronJob)
+        else { return false }
+        let hasSameSpec: Bool = JSONDifference.between(
+            before: JobTemplate.judged(template["spec"] ?? [:]), after: change.after
+        ).allSatisfy {
+            $0.from == nil && Repair.jobDefaults[$0.path]?.contains($0.to ?? .null) == true
+        }
+        // A Job without labels gets those of its pods.
+        let sources: [JSONValue] = [template, PodView.template(in: spec).object]
+        return hasSameSpec
+            && others.allSatisfy { field in
+                UnderstoodFields.isStartOfCronJob(field, decoded) || field.path == PlannedLease.annotationPath
+                    || sources.contains { source in
+                        FieldPath(field.path).steps.reduce(Optional(source)) { $0?[$1] } == field.to
+                    }
+            }
+    }
+}
+
+extension Repair {
+    /// What the API server sets in a Job, but not in the template of a CronJob. Kueue suspends a new Job.
+    fileprivate static let jobDefaults: [String: [JSONValue]] = [
+        "/backoffLimit": [6, 2_147_483_647], "/completionMode": ["NonIndexed"], "/completions": [1],
+        "/manualSelector": [false], "/parallelism": [1],
+        "/podReplacementPolicy": ["TerminatingOrFailed", "Failed"], "/suspend": [false, true],
+    ]
+
+    private static let placement: [HarmlessField] = [
+        HarmlessField("nodeSelector/** affinity/nodeAffinity/**"),
+        HarmlessField("affinity nodeName") { $0 == nil || $0 == [:] },
+    ].map { $0.below("template/spec") }
+
+    func fields(of decoded: DecodedChange) -> [FieldDifference] {
+        switch self {
+        case .run: return decoded.differences
+        case .revision: return decoded.contentDifferences.filter { $0.path.hasPrefix("/spec/template/") }
+        case .move:
+            let (old, new) = (Self.tolerations(in: decoded.change.before), Self.tolerations(in: decoded.change.after))
+            // Such pods could be moved to the control plane.
+            guard new.allSatisfy({ $0["key"]?.stringValue?.hasPrefix("node-role.kubernetes.io/") == false }) else {
+                return []
+            }
+            let isTolerable: Bool = new.allSatisfy {
+                old.contains($0) || AcceleratorResources.taintKeys.contains($0["key"]?.stringValue ?? "")
+            }
+            let known: [HarmlessField] =
+                Self.placement + (isTolerable ? [HarmlessField("template/spec/tolerations/**")] : [])
+            return decoded.contentDifferences.filter { known.unlisted(among: [$0]).isEmpty }
+        }
+    }
+
+    private static func tolerations(in spec: JSONValue?) -> [JSONValue] {
+        PodView.template(in: spec).spec["tolerations"]?.arrayValue ?? []
+    }
+}

@@ -1,0 +1,136 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Text
+
+/// The ready pods that a write stops, whether it deletes one, changes their workload, or changes its autoscaler.
+struct PodLoss {
+    enum Cause {
+        case deletion
+        case fewerReplicas
+        case rollout
+    }
+
+    let cause: Cause
+    /// Of the workload.
+    let kind: TargetKind
+    let pods: [PodTurnover.Pod]
+    let turnover: PodTurnover
+    /// What happens to the pods without the write.
+    let baseline: PodTurnover
+    /// Of the workload afterward; nil for the deletion of a pod.
+    var replicas: Int?
+    /// False if it depends on an autoscaler's choice.
+    var isCertain: Bool = true
+
+    var ready: Int { pods.count(where: \.isReady) }
+}
+
+/// The one check for all of them, so that the same loss gets the same verdict.
+extension EffectSearch {
+    mutating func judge(_ loss: PodLoss) {
+        if loss.turnover.remaining < loss.baseline.remaining {
+            stop =
+                loss.cause == .deletion
+                ? PodStop(kind: "Pod", name: change.target, uid: change.targetUID)
+                : PodStop(kind: change.kind.name, name: change.target, remaining: loss.turnover.remaining)
+        }
+        if let text = outage(in: loss) { add(.workLost, text, isOwnWork: loss.cause == .fewerReplicas) }
+        let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
+        let isRelabeled: Bool = labels.map { $0 != PodView.template(in: change.before).labels } ?? false
+        // A budget does not hold a workload that is deleted.
+        guard loss.turnover.remaining < loss.baseline.remaining || (isRelabeled && !loss.turnover.stopped.isEmpty),
+            !isDeletion || loss.cause == .deletion
+        else { return }
+        for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: labels) }
+    }
+
+    /// Nil if the workload keeps working.
+    func outage(in loss: PodLoss) -> String? {
+        let stops: String = loss.isCertain ? "stops" : "can stop"
+        if loss.turnover.remaining == 0, loss.baseline.remaining > 0 {
+            let pods: String = loss.ready == 1 ? "its only ready pod" : "its \(loss.ready) ready pods"
+            return switch loss.cause {
+            case .deletion: "stops the last ready pod of its \(loss.kind.name)"
+            case .fewerReplicas: "\(stops) \(pods)"
+            case .rollout: "\(stops) \(pods) before a new one is ready"
+            }
+        }
+        // The pods of other kinds have fixed identities, as the ranks of a training run or a sharded model do.
+        guard !["Deployment", "DaemonSet", "ReplicaSet", "ReplicationController"].contains(loss.kind.name),
+            loss.ready > 1,
+            loss.turnover.stopped.count > loss.baseline.stopped.count,
+            kinds.shapes(of: change).before?.podSets.contains(where: { !$0.devices.isEmpty }) == true
+        else { return nil }
+        return "\(loss.isCertain ? "interrupts" : "can interrupt") a run on \(loss.ready) pods with GPUs"
+    }
+
+    private mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?) {
+        let selector: JSONValue? = budget[path: "spec", "selector"]
+        let stopped: Int = loss.turnover.stopped.count { selector.selects($0.labels) }
+        let isLeft: Bool =
+            newLabels.map(selector.selects) == false && selector.selects(PodView.template(in: change.before).labels)
+        let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
+        guard lost > 0 else { return }
+        // The status of a budget lags behind a series of writes, so the pods are counted here.
+        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:]).filter {
+            selector.selects($0.labels)
+        }
+        var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
+        // Autoscalers of workloads that share a budget can all be at their minimum at once.
+        if change.through != nil, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
+            for scaler in autoscalers() {
+                others = PodStop(kind: scaler.kind, name: scaler.name, remaining: scaler.range.lowerBound).applied(
+                    to: others, sparing: nil)
+            }
+        }
+        let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
+        let left: Int = others.count(where: \.isReady) + own - lost
+        // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
+        let expected: Int =
+            loss.replicas.map { $0 + others.count }
+            ?? max(others.count + 1, budget[path: "status", "expectedPods"].podCount ?? 0)
+        let needed: Int =
+            budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
+            ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
+        guard left < needed, unasked.isEmpty else { return }
+        let leaves: String = loss.isCertain && loss.cause != .rollout ? "leaves" : "can leave"
+        add(
+            .workLost,
+            "\(leaves) \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)"
+        )
+    }
+
+    /// Whether a pod is the target of the change, or belongs to it.
+    func isOfTarget(_ pod: PodView) -> Bool {
+        if change.kind == .pod { return pod.uid == change.targetUID }
+        // The owners of an operator's pods are unknown, so they are recognized by the labels of its template.
+        guard change.revisionQuery != nil else {
+            return PodView.template(in: change.before).labels.allSatisfy { pod.label($0.key) == $0.value }
+        }
+        return pod.workload ?? ("", "") == (change.kind.name, change.target)
+    }
+}
+
+extension ChangeRequest {
+    /// The request with each change knowing which pods the ones before it stop, so that their losses add up.
+    ///
+    /// - Parameter recent: of other requests.
+    /// - Returns: also the stops of its own changes. A change that loses work has none, because it waits for a person, and must
+    ///   not make a later one look harmless.
+    package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
+        request: ChangeRequest, stops: [PodStop]
+    ) {
+        var (request, stops): (ChangeRequest, [PodStop]) = (self, [])
+        for (index, change) in changes.enumerated()
+        where change.state.status != nil && policies.workloadKinds.mayRunPods(change.kind) {
+            request.changes[index].state.otherStops =
+                (change.state.otherStops + recent + stops).filter { !$0.isAbout(change) }.withoutRepetition
+            let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
+            if let stop = search.stop, !search.found.contains(where: { $0.effect.type == .workLost }) {
+                stops.append(stop)
+            }
+        }
+        return (request, stops)
+    }
+}

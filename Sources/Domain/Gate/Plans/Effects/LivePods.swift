@@ -1,0 +1,100 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// The pods of the workload that a change is about, and what happens to them with and without that change.
+struct LivePods {
+    let pods: [PodTurnover.Pod]
+    private let change: TargetChange
+    /// The revisions that have the workload's template, before and after the change.
+    private let current: (before: Set<String>, after: Set<String>)
+
+    /// For a workload whose status is all that is known, or needs to be: so many ready pods of its present template.
+    init(ready count: Int, of change: TargetChange) {
+        let labels: [String: String] = PodView.template(in: change.before).labels
+        let first: Int = change.before?[path: "ordinals", "start"].podCount ?? 0
+        pods = (first..<first + count).map { PodTurnover.Pod(labels: labels, ordinal: $0) }
+        self.change = change
+        current = ([""], change.changesTemplate ? [] : [""])
+    }
+
+    init(_ found: [PodView], _ revisions: WorkloadRevisions, of change: TargetChange) {
+        pods = found.filter(\.isActive).map {
+            PodTurnover.Pod(isReady: $0.isReady, labels: $0.labels, ordinal: $0.ordinal, revision: $0.revision ?? "")
+        }
+        self.change = change
+        let before: Set<String> =
+            revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
+        current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
+    }
+
+    var ready: Int { pods.count(where: \.isReady) }
+    var hasOutdated: Bool { pods.contains { !current.after.contains($0.revision) } }
+
+    /// Before the change. For a change through an autoscaler, its specs have the autoscaler's maximum instead.
+    var replicas: Int {
+        let written: Int? = change.through == nil ? change.before?["replicas"].podCount : change.state.replicas
+        return written ?? max(pods.count, change.state.status?["desiredNumberScheduled"].podCount ?? 0)
+    }
+
+    /// What happens anyway. A new template replaces the rollout that is under way, so that one is no excuse for it.
+    func turnover(withoutChangeAt size: Int) -> PodTurnover {
+        turnover(to: change.before, size, current: change.changesTemplate ? Set(pods.map(\.revision)) : current.before)
+    }
+
+    func turnover(withChangeAt size: Int) -> PodTurnover {
+        let result: PodTurnover = turnover(to: change.after, size, current: current.after)
+        return change.kind == .daemonSet ? result.leaving(atMost: daemonsThatStay, of: pods) : result
+    }
+
+    private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
+        let result = PodTurnover(of: pods, to: spec, of: change.kind, replicas: size, current: revisions)
+        guard change.kind == .deployment, size != replicas else { return result }
+        let rollout = PodTurnover(
+            of: pods, to: change.before, of: .deployment, replicas: replicas, current: current.before)
+        guard
+            Set(pods.map(\.revision)).count > 1
+                || rollout.stopped.contains(where: { !current.before.contains($0.revision) })
+        else { return result }
+        // During a rollout, a Deployment resizes all its ReplicaSets in proportion, including the one with the ready pods.
+        let old: Int = max(
+            1, pods.count, replicas + RolloutStrategy(of: .deployment, change.before, replicas: replicas).surge)
+        let new: Int = size + RolloutStrategy(of: .deployment, spec, replicas: size).surge
+        return new < old ? result.leaving(atMost: rollout.remaining * new / old, of: pods) : result
+    }
+
+    /// Whatever its strategy allows, a DaemonSet stops the pods on nodes that it no longer selects, and outdated pods that have not
+    /// been ready for `minReadySeconds`.
+    private var daemonsThatStay: Int {
+        guard hasOutdated else { return ready }
+        if PodView.template(in: change.before).placement != PodView.template(in: change.after).placement { return 0 }
+        let seconds: Int = change.after?["minReadySeconds"].podCount ?? 0
+        guard seconds > 0, RolloutStrategy(of: .daemonSet, change.after, replicas: replicas).replacesPods else {
+            return ready
+        }
+        let isKnown: Bool = change.state.isStatusCurrent && seconds <= change.before?["minReadySeconds"].podCount ?? 0
+        return isKnown ? change.state.status?["numberAvailable"].podCount ?? 0 : 0
+    }
+}
+
+extension EffectSearch {
+    /// Nil in a file, which has no status.
+    mutating func livePods() -> LivePods? {
+        guard let status = change.state.status else { return nil }
+        let ready: Int = (status["readyReplicas"] ?? status["numberReady"]).podCount ?? 0
+        // The other controllers count a pod as ready during its grace period, so their status never suffices.
+        let isSettled: Bool =
+            change.kind == .deployment && change.state.isStatusCurrent
+            && ["replicas", "updatedReplicas"].allSatisfy { status[$0].podCount == ready }
+        guard !isSettled, status["observedGeneration"] != nil, let query = change.revisionQuery else {
+            return LivePods(ready: ready, of: change)
+        }
+        let found: [PodView] = pods(labelled: query.labels).filter(isOfTarget)
+        return found.isEmpty ? LivePods(ready: ready, of: change) : LivePods(found, revisions(), of: change)
+    }
+
+    mutating func revisions() -> WorkloadRevisions {
+        guard let query = change.revisionQuery else { return WorkloadRevisions([], ownedBy: "") }
+        return WorkloadRevisions(answer(to: query) ?? [], ownedBy: change.targetUID ?? "")
+    }
+}

@@ -1,0 +1,67 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// How the controller of a workload replaces the pods that have an earlier template.
+struct RolloutStrategy {
+    /// False while it is paused, or waits until somebody deletes the pods.
+    let replacesPods: Bool
+    /// How many of its replicas it lets be unavailable.
+    private(set) var unavailable: Int = 0
+    /// How many pods it starts beyond its replicas.
+    private(set) var surge: Int = 0
+    /// A StatefulSet leaves so many of its first pods as they are.
+    let partition: Int
+
+    /// The defaults and the rounding are those of Kubernetes, and differ between the kinds.
+    init(of kind: TargetKind, _ spec: JSONValue?, replicas: Int) {
+        let strategy: JSONValue? = spec?["strategy"] ?? spec?["updateStrategy"]
+        func pods(_ field: String, or standard: JSONValue, roundingUp: Bool) -> Int {
+            (strategy?["rollingUpdate"]?[field] ?? standard).pods(of: replicas, roundingUp: roundingUp)
+        }
+        replacesPods = spec?["paused"] != true && strategy?["type"] != "OnDelete"
+        partition = pods("partition", or: 0, roundingUp: false)
+        switch kind {
+        case _ where strategy?["type"] == "Recreate": unavailable = replicas
+        case .deployment:
+            surge = pods("maxSurge", or: "25%", roundingUp: true)
+            unavailable = max(pods("maxUnavailable", or: "25%", roundingUp: false), surge == 0 ? 1 : 0)
+        case .daemonSet:
+            surge = pods("maxSurge", or: 0, roundingUp: true)
+            unavailable = surge > 0 ? 0 : max(1, pods("maxUnavailable", or: 1, roundingUp: true))
+        case .statefulSet: unavailable = max(1, pods("maxUnavailable", or: 1, roundingUp: true))
+        default: unavailable = pods("maxUnavailable", or: 0, roundingUp: false)
+        }
+    }
+}
+
+extension TargetChange {
+    /// The pods that a rollout starts beside those that they replace, as far as no total counts them yet.
+    var surgePods: Int {
+        let status: JSONValue? = state.status
+        guard [.deployment, .daemonSet].contains(kind), let before, let after, operation != .delete,
+            let existing = (status?["replicas"] ?? status?["currentNumberScheduled"]).podCount
+        else { return 0 }
+        let (old, new) = (before["replicas"].podCount ?? existing, after["replicas"].podCount ?? existing)
+        let present: Int = through == nil ? old : state.replicas ?? old
+        let replicas: Int = max(through == nil ? new : min(new, present), state.minReplicasAfter ?? 0)
+        let (earlier, strategy) = (
+            RolloutStrategy(of: kind, before, replicas: present), RolloutStrategy(of: kind, after, replicas: replicas)
+        )
+        let updated: Int =
+            state.isStatusCurrent && !changesTemplate
+            ? (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 : 0
+        let isStarted: Bool = strategy.replacesPods && (changesTemplate || !earlier.replacesPods)
+        guard isStarted || replicas + strategy.surge > present + earlier.surge, updated < existing else { return 0 }
+        // Old pods that no node has taken hold nothing beside the new ones.
+        if case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }),
+            pods.allSatisfy({ PodView($0).spec["nodeName"] == nil })
+        {
+            return 0
+        }
+        let counted: Int = max(new, mostReplicas ?? 0) + max(0, existing - max(old, mostReplicas ?? 0))
+        return max(0, replicas + min(strategy.surge, max(replicas, existing)) - counted)
+    }
+
+    var changesTemplate: Bool { operation != .delete && before?["template"] != after?["template"] }
+}

@@ -1,0 +1,78 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Providers
+
+/// Keeps a release usable when its command is refused, or fails after its approval.
+extension WriteJudge {
+    /// Follows a write to Helm's history, and puts back the revisions that a refused command has pruned.
+    ///
+    /// - Returns: a sentence for the agent about each revision that is lost.
+    func followHistory(_ write: AgentWrite, passes: Bool) async -> [String] {
+        guard !write.review.isDryRun else { return [] }
+        let (commands, status, now) = (context.helmCommands, write.review.releaseStatus, context.now())
+        if passes, write.write.verb == .delete, ["superseded", "failed"].contains(status),
+            let record = write.review.oldObject
+        {
+            commands.note(pruned: record, of: write.release, at: now)
+        }
+        // Helm also writes the last deployed revision again when an upgrade fails, which is no result.
+        if passes, write.write.verb == .update, ["failed", "deployed"].contains(status),
+            write.review.oldObject?[path: "metadata", "labels", "status"] != .string(status)
+        {
+            commands.note(write.release, hasFailed: status == "failed", at: now)
+        }
+        guard let command = write.helmCommand else { return [] }
+        var lost: [String] = []
+        for record in commands.takePruned(of: write.release, at: now)
+        where !passes && [.upgrade, .rollback].contains(command) {
+            let name: JSONValue = record[path: "metadata", "name"] ?? ""
+            var copy: JSONValue = record
+            copy["metadata"] = ["name": name, "labels": record[path: "metadata", "labels"] ?? [:]]
+            do { _ = try await context.client(of: self).create(.secret, in: write.namespace, copy) } catch {
+                if (error as? Status)?.hasCode(.conflict) == true { continue }
+                lost.append(
+                    "However, Helm has pruned \(name.stringValue ?? "") from its history, and Interlock could not restore it. An administrator should apply the output of interlock agent onboard --helm again."
+                )
+            }
+        }
+        return lost
+    }
+
+    /// The approved Helm command that includes a write without having it as a step: the deletion of one of its hooks, or the return
+    /// of one of its objects after it has failed.
+    ///
+    /// - Parameter changes: with that of `part` among them.
+    func approvedCommand(including part: ObjectWrite, of write: AgentWrite, changes: [TargetChange]) -> AgentTask? {
+        let now: Timestamp = context.now()
+        let objectives: [String] = context.helmCommands.failed(by: write.review.user, in: write.namespace, at: now)
+            .flatMap { name in [HelmRelease.Command.install, .upgrade].map { $0.objective(for: name) } }
+        let deletesHook: Bool = part.verb == .delete && part.after == nil && part.stored?.isHelmHook == true
+        guard deletesHook || !objectives.isEmpty,
+            let change = changes.first(where: {
+                $0.through == nil && $0.kind == part.target.kind && $0.target == part.target.name
+            }),
+            !context.cluster.policySetNow.deletesVolume(change)
+        else { return nil }
+        return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
+            guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
+                !task.metadata.isBeingDeleted,
+                [.applying, .succeeded].contains(task.status.phase),
+                task.status.observedGeneration == task.metadata.generation,
+                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) }),
+                let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
+                let start = task.status.steps.first(where: { $0.name == requested.name })?.startedAt
+                    ?? task.status.admission?.at,
+                now - start < WriteMachine.timeout.duration
+            else { return false }
+            if requested.createsHook, deletesHook { return true }
+            // A hook can run for the upgrade and for its rollback.
+            let repeatsHook: Bool =
+                requested.createsHook && task.status.plan?.changes.contains(where: part.isPlanned) == true
+            return objectives.contains(task.spec.objective)
+                && (repeatsHook || part.reverses(requested, admitted: admitted))
+        }
+    }
+}

@@ -1,0 +1,57 @@
+import JSON
+import KubeCore
+import Synchronization
+
+/// What the leader remembers between the requests of Helm commands.
+final class HelmCommands: Sendable {
+    struct Release: Sendable, Hashable {
+        let user: String
+        let namespace: String
+        let name: String
+    }
+
+    /// Each plan can take tens of megabytes.
+    private static let concurrentPlans: Int = 3
+    private static let mostPrunedBytes: Int = 16 << 20
+    private static let prunedTime: Duration = .seconds(30)
+    /// Helm waits five minutes by default for each hook of its rollback.
+    private static let rollbackTime: Duration = .seconds(900)
+
+    private let planning: Mutex<Set<String>> = Mutex([])
+    private let pruned: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
+    private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
+
+    /// One plan for each namespace at a time, so that no namespace can take all places.
+    func beginPlan(in namespace: String) -> Bool {
+        planning.withLock { $0.count < Self.concurrentPlans && $0.insert(namespace).inserted }
+    }
+
+    func endPlan(in namespace: String) { planning.withLock { _ = $0.remove(namespace) } }
+
+    /// Helm deletes the oldest revisions of a full history before it writes the record that can be refused.
+    func note(pruned record: JSONValue, of release: Release, at now: Timestamp) {
+        let bytes: Int = record.bytes().count
+        pruned.withLock { all in
+            all = all.filter { now - $0.at < Self.prunedTime } + [(release, record, bytes, now)]
+            while all.reduce(0, { $0 + $1.bytes }) > Self.mostPrunedBytes { all.removeFirst() }
+        }
+    }
+
+    func takePruned(of release: Release, at now: Timestamp) -> [JSONValue] {
+        pruned.withLock { all in
+            defer { all.removeAll { $0.release == release } }
+            return all.filter { $0.release == release && now - $0.at < Self.prunedTime }.map(\.record)
+        }
+    }
+
+    func note(_ release: Release, hasFailed: Bool, at now: Timestamp) {
+        failures.withLock { $0 = $0.suffix(255).filter { $0.release != release } + (hasFailed ? [(release, now)] : []) }
+    }
+
+    /// The releases whose last command has just failed.
+    func failed(by user: String, in namespace: String, at now: Timestamp) -> [String] {
+        failures.withLock { $0 }.filter {
+            $0.release.user == user && $0.release.namespace == namespace && now - $0.at < Self.rollbackTime
+        }.map(\.release.name)
+    }
+}

@@ -1,0 +1,231 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@Suite("The same consequence gets the same verdict")
+struct TurnoverTests {
+    /// A workload with its pods and revisions. The image of each pod is its revision, and `bad` is never ready.
+    struct Live {
+        var world: WriteWorld
+        var object: JSONValue
+
+        init(
+            _ kind: String, pods: [String], _ spec: JSONValue = [:], budget: JSONValue? = nil, gpus: Int = 0,
+            policy: String = "", revisions: [String] = ["old", "bad"]
+        ) throws {
+            world = try WriteWorld(policies: [
+                "shop": "allow: [{actions: [Create, Scale, SetImage, Reconfigure, ResumeRollout, Repair]}]\n\(policy)"
+            ])
+            let selector: JSONValue = ["selector": ["matchLabels": ["app": "web"]]]
+            let ready = pods.count { $0 != "bad" }
+            let isSet = kind != "Deployment"
+            let whole = selector.merging(patch: ["replicas": kind == "DaemonSet" ? .null : pods.count.json]).merging(
+                patch: Self.template(pods.last ?? "", gpus: gpus)
+            ).merging(patch: spec)
+            let updated = pods.count { Self.template($0, gpus: gpus)["template"] == whole["template"] }
+            let status: JSONValue = [
+                "observedGeneration": 1, "replicas": pods.count.json, "readyReplicas": ready.json,
+                "updatedReplicas": updated.json,
+            ]
+            object = WriteWorld.object(
+                kind, in: "apps/v1", ["metadata": ["generation": 1], "spec": whole, "status": status])
+            func owned(_ own: String, _ name: String, by owner: JSONValue, revision: String, _ rest: JSONValue)
+                -> JSONValue
+            {
+                let labels: JSONValue = .object([
+                    "app": "web", isSet ? "controller-revision-hash" : "pod-template-hash": revision.json,
+                ])
+                let metadata: JSONValue = [
+                    "name": name.json, "labels": labels,
+                    "ownerReferences": [owner.merging(patch: ["controller": true])],
+                ]
+                return WriteWorld.object(own, rest.merging(patch: ["metadata": metadata]))
+            }
+            world.neighbors = pods.enumerated().map { index, image in
+                let owner: JSONValue =
+                    isSet ? ["kind": kind.json, "name": "web"] : ["kind": "ReplicaSet", "name": "web-\(image)".json]
+                return owned(
+                    "Pod", "web-\(index)", by: owner, revision: image,
+                    ["status": ["conditions": [["type": "Ready", "status": image == "bad" ? "False" : "True"]]]])
+            }
+            world.neighbors? += revisions.enumerated().map { number, image in
+                owned(
+                    isSet ? "ControllerRevision" : "ReplicaSet", image, by: ["uid": "u"], revision: image,
+                    ["revision": number.json, "spec": Self.template(image, gpus: gpus)])
+            }
+            if let budget {
+                world.neighbors?.append(
+                    WriteWorld.object("PodDisruptionBudget", ["spec": selector.merging(patch: budget)]))
+            }
+        }
+
+        static func template(_ image: String, gpus: Int = 0) -> JSONValue {
+            var container: JSONValue = ["name": "web", "image": (image.contains(":") ? image : "web:\(image)").json]
+            if gpus > 0 { container["resources"] = ["limits": ["nvidia.com/gpu": gpus.json]] }
+            return ["template": ["metadata": ["labels": ["app": "web"]], "spec": ["containers": [container]]]]
+        }
+
+        func assess(_ spec: JSONValue) -> Assessment {
+            world.assess(ObjectWrite(from: object, to: object.merging(patch: ["spec": spec])))
+        }
+        func decide(_ spec: JSONValue) -> Decision { assess(spec).verdict.decision }
+        func loss(_ spec: JSONValue) -> String {
+            assess(spec).plan.changes.flatMap(\.effects).map(\.text).joined(separator: "; ")
+        }
+
+        func autoscale(_ least: Int, _ most: Int) -> Decision {
+            let spec: JSONValue = [
+                "minReplicas": least.json, "maxReplicas": most.json,
+                "scaleTargetRef": ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"],
+            ]
+            var request = world.request(
+                ObjectWrite(
+                    from: nil, to: WriteWorld.object("HorizontalPodAutoscaler", in: "autoscaling/v2", ["spec": spec])))
+            let change = request.changes[0]
+            request.changes += ActedTarget.all(of: change, .builtIn).map {
+                world.withNeighbors($0.change(by: change, live: object))
+            }
+            return Gate.assess(request, in: world.context).verdict.decision
+        }
+    }
+
+    private let new = Live.template("new")
+    private let recreate: JSONValue = ["strategy": ["type": "Recreate"]]
+
+    @Test(
+        "only a Deployment starts a replacement before it stops its only pod",
+        arguments: ["Deployment", "StatefulSet", "DaemonSet"])
+    func onlyPod(kind: String) throws {
+        #expect(
+            try Live(kind, pods: ["old"]).loss(new)
+                == (kind == "Deployment" ? "" : "stops its only ready pod before a new one is ready"))
+        #expect(try Live(kind, pods: ["old", "old"]).decide(new) == .allow)
+        #expect(try Live(kind, pods: ["bad"]).decide(new) == .allow)
+    }
+
+    @Test("of two writes, the one that stops the pods waits")
+    func twoSteps() throws {
+        #expect(try Live("Deployment", pods: ["old", "bad"], ["replicas": 1]).decide(recreate) == .requireApproval)
+        #expect(try Live("Deployment", pods: ["old"]).decide(recreate) == .allow)
+        let paused = recreate.merging(patch: ["paused": true])
+        #expect(try Live("Deployment", pods: ["old"], paused).decide(new) == .allow)
+        #expect(
+            try Live("Deployment", pods: ["old"], paused.merging(patch: new)).decide(["paused": false])
+                == .requireApproval)
+        #expect(try Live("StatefulSet", pods: ["old", "bad"]).decide(["replicas": 1]) == .requireApproval)
+        #expect(try Live("StatefulSet", pods: ["bad", "old"]).decide(["replicas": 1]) == .requireApproval)
+    }
+
+    @Test("a disruption budget holds for an autoscaler, a rollout, and a scale-down during a rollout")
+    func budgets() throws {
+        let three = try Live("Deployment", pods: ["old", "old", "old"], budget: ["minAvailable": 2])
+        #expect(
+            [three.autoscale(1, 1), three.autoscale(1, 3), three.autoscale(2, 3)] == [
+                .requireApproval, .requireApproval, .allow,
+            ])
+        #expect(three.decide(new) == .allow)
+        #expect(
+            try Live("StatefulSet", pods: ["old", "old"], budget: ["maxUnavailable": 0]).loss(new).contains(
+                "requires 2"))
+        let stuck = try Live(
+            "Deployment", pods: ["old", "old", "old", "bad", "bad"], ["replicas": 4], budget: ["minAvailable": 3])
+        #expect(stuck.loss(["replicas": 3]) == "can leave 2 ready pods where PodDisruptionBudget web requires 3")
+        #expect(stuck.decide(Live.template("old")) == .allow)
+    }
+
+    @Test(
+        "the extra pod of a rollout needs room under a GPU limit",
+        arguments: [(16, Decision.requireApproval), (24, .allow)])
+    func surge(limit: Int, expected: Decision) throws {
+        let live = try Live("Deployment", pods: ["old", "old"], gpus: 8, policy: "bounds: {maxGPUs: \(limit)}")
+        #expect(live.decide(Live.template("new", gpus: 8)) == expected)
+    }
+
+    @Test(
+        "a schedule whose runs can overlap grows when it gets denser, or moves while a run lasts",
+        arguments: [
+            ("* * * * *", false, Decision.deny), ("30 4 * * *", false, .allow), ("30 4 * * *", true, .deny),
+            ("0 2 * * 1", true, .allow),
+        ])
+    func schedules(schedule: String, isRunning: Bool, expected: Decision) throws {
+        var live = try Live("Deployment", pods: [], policy: "bounds: {maxGPUs: 16}")
+        let spec: JSONValue = ["schedule": "0 2 * * *", "jobTemplate": ["spec": Live.template("old", gpus: 8)]]
+        live.object = WriteWorld.object(
+            "CronJob", in: "batch/v1", ["spec": spec, "status": ["active": isRunning ? [["name": "a"]] : []]])
+        #expect(live.decide(["schedule": schedule.json]) == expected)
+    }
+
+    @Test("Repair moves a workload only while none of its pods is ready, and never to the control plane")
+    func move() throws {
+        let moved: JSONValue = ["template": ["spec": ["nodeSelector": ["zone": "b"]]]]
+        #expect(try Live("Deployment", pods: ["bad"]).decide(moved) == .allow)
+        #expect(try Live("Deployment", pods: ["old"]).decide(moved) == .requireApproval)
+        #expect(
+            try Live("Deployment", pods: ["bad"], ["template": ["spec": ["tolerations": [["operator": "Exists"]]]]])
+                .decide(moved) == .requireApproval)
+    }
+
+    @Test("Repair returns to the revision whose pods are ready, and to no other")
+    func revision() throws {
+        let live = try Live(
+            "Deployment", pods: ["b:1", "bad"], ["replicas": 1], revisions: ["a:1", "b:1", "c:1", "bad"])
+        #expect(
+            ["a:1", "b:1", "c:1"].map { live.decide(Live.template($0)) } == [
+                .requireApproval, .allow, .requireApproval,
+            ])
+    }
+
+    @Test("Repair runs the template of a CronJob with its access, unless it is changed or suspended")
+    func run() throws {
+        let template = Live.template("old").merging(patch: ["template": ["spec": ["serviceAccountName": "billing"]]])
+        func decide(job: JSONValue = [:], isSuspended: Bool = false) throws -> Decision {
+            var world = try Live("Deployment", pods: []).world
+            world.neighbors = [
+                WriteWorld.object(
+                    "CronJob", ["spec": ["suspend": .bool(isSuspended), "jobTemplate": ["spec": template]]])
+            ]
+            let metadata: JSONValue = ["ownerReferences": [["kind": "CronJob", "name": "web"]]]
+            return world.decide(
+                ObjectWrite(
+                    from: nil,
+                    to: WriteWorld.object(
+                        "Job", in: "batch/v1", ["metadata": metadata, "spec": template.merging(patch: job)])))
+        }
+        #expect(try decide(job: ["backoffLimit": 6]) == .allow)
+        #expect(
+            try [decide(job: new), decide(job: ["parallelism": 9]), decide(isSuspended: true)] == [.deny, .deny, .deny])
+    }
+
+    @Test("Repair starts no second run of a CronJob that forbids overlaps", arguments: [true, false])
+    func overlap(isRunning: Bool) throws {
+        var world = try Live("Deployment", pods: []).world
+        let template = Live.template("old").merging(patch: ["template": ["spec": ["hostPID": true]]])
+        let job = WriteWorld.object(
+            "Job", in: "batch/v1",
+            ["metadata": ["ownerReferences": [["kind": "CronJob", "name": "web", "uid": "u"]]], "spec": template])
+        world.neighbors =
+            [
+                WriteWorld.object(
+                    "CronJob", ["spec": ["concurrencyPolicy": "Forbid", "jobTemplate": ["spec": template]]])
+            ] + (isRunning ? [job] : [])
+        #expect(world.decide(ObjectWrite(from: nil, to: job)) == (isRunning ? .requireApproval : .allow))
+    }
+
+    @Test("a first limit is a decrease, and a mistyped lease does not stop other changes")
+    func smallCases() throws {
+        let world = try WriteWorld(policies: [
+            "shop": "allow: [{actions: [SetResources, SetImage], upTo: {memory: 64Gi}}]"
+        ])
+        #expect(
+            world.decide(ObjectWrite(from: WriteWorld.web(container: ["resources": .null]), to: WriteWorld.web()))
+                == .requireApproval)
+        let mistyped: JSONValue = ["metadata": ["annotations": ["interlock.dev/lease": "4 hours"]]]
+        #expect(
+            world.decide(
+                ObjectWrite(
+                    from: WriteWorld.web(mistyped),
+                    to: WriteWorld.web(container: ["image": "example.com:5000/web:2"], mistyped))) == .allow)
+    }
+}
