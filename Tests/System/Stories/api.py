@@ -12,7 +12,7 @@ import traceback
 from datetime import UTC, datetime
 
 VERSIONS = {
-    "apps/v1": "Deployment StatefulSet",
+    "apps/v1": "Deployment StatefulSet DaemonSet",
     "batch/v1": "Job CronJob",
     "policy/v1": "PodDisruptionBudget",
     "autoscaling/v2": "HorizontalPodAutoscaler",

@@ -48,6 +48,8 @@ class Kubelets:
         self.client, self.observer = client.named("kubelet"), observer
         # The namespaces whose work is not ready.
         self.crashed = set()
+        # The namespaces and roles whose new pods never start.
+        self.stalled = set()
         repeat(self.register)
         repeat(self.step)
 
@@ -72,9 +74,13 @@ class Kubelets:
     def follow(self, pod):
         metadata, status = pod["metadata"], pod["status"]
         is_ready = metadata["namespace"] not in self.crashed or metadata["labels"]["role"] != "work"
+        is_ready = is_ready and not pod["spec"]["containers"][0]["image"].endswith("-bad")
         shown = {item["type"]: item["status"] for item in status.get("conditions", [])}
         if "deletionTimestamp" not in metadata:
-            if shown.get("Ready") != str(is_ready):
+            if (
+                shown.get("Ready") != str(is_ready)
+                and (metadata["namespace"], metadata["labels"]["role"]) not in self.stalled
+            ):
                 self.report(pod, "Running", is_ready, {"running": {"startedAt": timestamp()}})
         elif seconds(metadata["deletionTimestamp"]) <= time.time():
             if status["phase"] != "Failed":

@@ -29,6 +29,8 @@ def cost_of(lives):
 class Observer:
     def __init__(self, client):
         self.lives, self.machines = {}, {}
+        # By namespace. Each gets the changes of pods in the order in which they happened.
+        self.listeners = {}
         self.pods = Watch(client, "Pod", self.note)
         self.nodes = Watch(client, "Node", self.note_node)
 
@@ -48,6 +50,8 @@ class Observer:
             life.deleted = life.deleted or now
         if is_gone or pod["status"]["phase"] in ("Succeeded", "Failed"):
             life.gone = life.gone or now
+        if listener := self.listeners.get(life.namespace):
+            listener(pod, is_gone)
 
     def of(self, namespace, role="work"):
         return [life for life in list(self.lives.values()) if (life.namespace, life.role) == (namespace, role)]

@@ -1,6 +1,7 @@
 """What happens in a story. A seed always gives the same plot."""
 
 import random
+import re
 from dataclasses import dataclass
 
 SCALABLE = ("Deployment", "StatefulSet")
@@ -17,6 +18,7 @@ class Plot:
     neighbors: tuple = ()
     person: str = ""
     agent: str = ""
+    seeds: range = range(0)
 
     @property
     def is_granted(self):
@@ -47,10 +49,20 @@ NAMED = {
     "held-by-budget": Plot("added", "Deployment", ("budget",)),
     "held-by-halt": Plot("task", "StatefulSet", person="halt"),
     "emergency": Plot("emergency", "Deployment"),
+    "release": Plot("helm", "enforced"),
+    "audited-release": Plot("helm", "audit"),
+    "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
 }
+
+
+def find(name):
+    """The plot of a name, a seed, or the seeds of series such as `s7` or `s1-10`. None for any other text."""
+    if seeds := re.fullmatch(r"s(\d+)(?:-(\d+))?", name):
+        return Plot("series", "", seeds=range(int(seeds[1]), int(seeds[2] or seeds[1]) + 1))
+    return draw(int(name)) if name.isdigit() else NAMED.get(name)
 
 
 def draw(seed):

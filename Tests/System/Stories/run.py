@@ -13,20 +13,31 @@ from pathlib import Path
 from api import Failure, crashes
 from ends import EndStory
 from grants import GrantStory
-from plots import NAMED, draw
+from plots import NAMED, find
 from pools import MovedJobStory
+from releases import ReleaseStory
 from rights import RightsStory
+from series import SeriesStory, outcomes, summary
+from together import TogetherStory
 from world import World
 
 FIXED_SEEDS = range(1, 8)
+FIXED_SERIES = ("s1-6", "s7-12")
 # Seconds between the starts of two stories, and between two restarts of the controller.
 SPACING, UPTIME = 2, 100
 
 
 def tell(world, name, not_before):
     time.sleep(max(0, not_before - time.time()))
-    plot = NAMED.get(name) or draw(int(name))
-    kinds = {"pool": MovedJobStory, "rights": RightsStory, "grant": GrantStory}
+    plot = find(name)
+    kinds = {
+        "pool": MovedJobStory,
+        "rights": RightsStory,
+        "grant": GrantStory,
+        "series": SeriesStory,
+        "together": TogetherStory,
+        "helm": ReleaseStory,
+    }
     story = kinds.get(plot.end, EndStory)(world, f"story-{name}", plot)
     try:
         story.set_up()
@@ -44,15 +55,19 @@ def tell(world, name, not_before):
 
 def parse():
     parser = argparse.ArgumentParser(prog="Scripts/suites/stories", description="See CONTRIBUTING.md.")
-    parser.add_argument("stories", nargs="*", help=f"seeds, or some of: {', '.join(NAMED)}")
+    parser.add_argument("stories", nargs="*", help=f"seeds, series such as s7 or s1-10, or some of: {', '.join(NAMED)}")
     parser.add_argument("--new", type=int, default=0, metavar="COUNT", help="tell so many stories with new seeds")
+    parser.add_argument("--series", type=int, default=0, metavar="COUNT", help="send so many series with new seeds")
     parser.add_argument("--width", type=int, default=24, help="stories at a time (default: 24)")
     options = parser.parse_args()
     for name in options.stories:
-        if name not in NAMED and not name.isdigit():
+        if not find(name):
             parser.error(f"{name} is neither a seed nor the name of a story")
     names = options.stories + [str(seed) for seed in random.sample(range(10**9), options.new)]
-    return names or [*NAMED, *map(str, FIXED_SEEDS)], options.width
+    first, share = random.randrange(10**9), options.series // options.width + 1
+    seeds = range(first, first + options.series)
+    names += [f"s{seed}-{min(seed + share - 1, seeds[-1])}" for seed in seeds[::share]]
+    return names or [*FIXED_SERIES, *NAMED, *map(str, FIXED_SEEDS)], options.width
 
 
 def main():
@@ -64,11 +79,14 @@ def main():
         with ThreadPoolExecutor(width) as pool:
             told = [pool.submit(tell, world, name, time.time() + SPACING * place) for place, name in enumerate(names)]
             while wait(told, timeout=UPTIME * (1 + len(world.outages))).not_done:
-                world.restart_controller()
+                with world.uptime:
+                    world.restart_controller()
     finally:
         world.stop()
     for crash in set(crashes):
         print(f"FAILED a simulated controller: {crash}")
+    if outcomes:
+        print(summary())
     passed = sum(story.result() for story in told)
     failed = len(names) - passed + len(set(crashes))
     print(f"{passed} passed, {failed} failed")

@@ -26,6 +26,8 @@ class World:
         os.environ["KUBECONFIG"] = str(folder / "kubeconfig")
         self.program, self.folder, self.admin = program, folder, Client(folder, "setup")
         self.processes, self.messages, self.outages = {}, [], []
+        # The controller does not restart while a story holds this.
+        self.uptime = threading.Lock()
         self.webhook_port, self.metrics_port = free_port(), free_port()
 
     def set_up(self, nodes):
@@ -43,7 +45,8 @@ class World:
         self.observer = Observer(self.admin)
         self.kubelets = Kubelets(self.admin, self.observer)
         for number in range(nodes):
-            self.admin.create(node(f"fixed-{number}", {"fleet": "fixed"}))
+            daemons = {f"first-{count}": str(number < count) for count in (1, 3)}
+            self.admin.create(node(f"fixed-{number}", {"fleet": "fixed", **daemons}))
         start_karpenter(self)
         self.kueue = start_kueue(self)
         self.chat = self.start_chat()

@@ -1,0 +1,63 @@
+"""The real Helm as an agent: what one approval covers, and what a refusal leaves behind."""
+
+import json
+import re
+
+from api import documents, make, require, run
+from team import Team, patiently
+
+
+class ReleaseStory(Team):
+    def __init__(self, world, name, plot):
+        super().__init__(world, name)
+        self.is_audit, self.note = plot.kind == "audit", "the release is usable"
+        options = ["--user", name, "--helm"] + ([] if self.is_audit else ["--enforce"])
+        self.onboarding = documents(text=world.interlock("agent", "onboard", "bot", "-n", name, *options))
+        self.chart = world.folder / name
+        (self.chart / "templates").mkdir(parents=True)
+        (self.chart / "Chart.yaml").write_text("{apiVersion: v2, name: web, version: 1.0.0}")
+        self.web = self.workload("Deployment", size=1, gpus=0)
+        self.role = make(
+            "Role", "web:leader", name, rules=[{"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}]
+        )
+        self.hook = make(
+            "ServiceAccount", "hook", name, {"annotations": {"helm.sh/hook": "pre-install,pre-upgrade,pre-rollback"}}
+        )
+
+    def render(self, tag, verb):
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
+        self.role["rules"][0]["verbs"] = [verb]
+        for item in self.web, self.role, self.hook:
+            (self.chart / f"templates/{item['kind']}.yaml").write_text(json.dumps(item))
+
+    def helm(self, *arguments):
+        # Helm does not repeat a write that a restart refuses.
+        with self.world.uptime:
+            probe = make("ConfigMap", "probe", self.name)
+            patiently(
+                lambda: self.agent.send("POST", self.admin.collection("ConfigMap", self.name) + "?dryRun=All", probe)
+            )
+            identity = ["--kube-as-user", self.name, "--kube-as-group", "ai-agents"]
+            return run("helm", *arguments, "-n", self.name, *identity, check=False)
+
+    def expect(self, words, *arguments):
+        """Runs a command that takes one approval, or none in an audit."""
+        text = self.helm(*arguments)
+        if not self.is_audit:
+            task = re.search(r"interlock wait (helm-\S+)", text)
+            require(task, f"helm {arguments[0]} made no request: {text}")
+            self.admit(make("AgentTask", task[1], self.name))
+            text = self.helm(*arguments)
+        require(words in text, f"helm {arguments[0]}: {text}")
+
+    def tell(self):
+        self.render("0-bad", "get")
+        self.expect("has been uninstalled", "install", "web", self.chart, "--atomic", "--timeout", "20s")
+        self.render(1, "get")
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+        self.render(1, "list")
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        self.expect("Rollback was a success", "rollback", "web", 1, "--history-max", 2)
+        self.render("2-bad", "watch")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        require(self.admin.get(self.role)["rules"][0]["verbs"] == ["get"], "the role was not rolled back")
