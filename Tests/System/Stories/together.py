@@ -60,3 +60,9 @@ class TogetherStory(Team):
         until("the Job has a plan", lambda: "plan" in self.status(make("AgentTask", task, self.name)))
         text = self.interlock("why", task, check=False)
         require("hostPID: true" in text and "dnsPolicy" not in text, f"the diff of a new Job: {text}")
+
+        self.admin.create(item := self.workload("StatefulSet", "db", gpus=0))
+        until("db is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        target = {"apiVersion": "v1", "kind": "Pod", "name": "db-0"}
+        task = self.request("restart", changes=[{"name": "pod", "operation": "Delete", "target": target}])
+        until("the task accepts the replacement", lambda: self.status(task)["phase"] == "Succeeded")

@@ -42,7 +42,9 @@ package struct PlanReport {
             let lines = differences.filter { $0.change == change.name }
                 .flatMap { DifferenceReport(terminal: terminal).lines(of: $0, indent: "    ") }
             let unlisted = change.unlisted.isEmpty ? [] : ["not known to be harmless:"] + change.unlisted
-            return facts.lines(verb, title, style: .bold) + lines + facts.lines("", unlisted, style: .yellow)
+            let harms: [String] = plan.changes.count > 1 ? change.effects.map { "this \($0.text)" } : []
+            return facts.lines(verb, title, style: .bold) + facts.lines("", harms, style: .red) + lines
+                + facts.lines("", unlisted, style: .yellow)
         }
     }
 

@@ -16,7 +16,8 @@ struct TurnoverTests {
             policy: String = "", revisions: [String] = ["old", "bad"]
         ) throws {
             world = try WriteWorld(policies: [
-                "shop": "allow: [{actions: [Create, Scale, SetImage, Reconfigure, ResumeRollout, Repair]}]\n\(policy)"
+                "shop":
+                    "allow: [{actions: [Create, Scale, SetImage, Reconfigure, DeletePod, ResumeRollout, Repair]}]\n\(policy)"
             ])
             let selector: JSONValue = ["selector": ["matchLabels": ["app": "web"]]]
             let ready = pods.count { $0 != "bad" }
@@ -38,14 +39,16 @@ struct TurnoverTests {
                     "app": "web", isSet ? "controller-revision-hash" : "pod-template-hash": revision.json,
                 ])
                 let metadata: JSONValue = [
-                    "name": name.json, "labels": labels,
+                    "name": name.json, "uid": name.json, "labels": labels,
                     "ownerReferences": [owner.merging(patch: ["controller": true])],
                 ]
                 return WriteWorld.object(own, rest.merging(patch: ["metadata": metadata]))
             }
             world.neighbors = pods.enumerated().map { index, image in
                 let owner: JSONValue =
-                    isSet ? ["kind": kind.json, "name": "web"] : ["kind": "ReplicaSet", "name": "web-\(image)".json]
+                    isSet
+                    ? ["apiVersion": "apps/v1", "kind": kind.json, "name": "web"]
+                    : ["kind": "ReplicaSet", "name": "web-\(image)".json]
                 return owned(
                     "Pod", "web-\(index)", by: owner, revision: image,
                     ["status": ["conditions": [["type": "Ready", "status": image == "bad" ? "False" : "True"]]]])
@@ -76,9 +79,13 @@ struct TurnoverTests {
         }
 
         func autoscale(_ least: Int, _ most: Int) -> Decision {
+            Gate.assess(autoscaling(least, most), in: world.context).verdict.decision
+        }
+
+        func autoscaling(_ least: Int, _ most: Int) -> ChangeRequest {
             let spec: JSONValue = [
                 "minReplicas": least.json, "maxReplicas": most.json,
-                "scaleTargetRef": ["apiVersion": "apps/v1", "kind": "Deployment", "name": "web"],
+                "scaleTargetRef": ["apiVersion": "apps/v1", "kind": object["kind"] ?? "", "name": "web"],
             ]
             var request = world.request(
                 ObjectWrite(
@@ -87,7 +94,7 @@ struct TurnoverTests {
             request.changes += ActedTarget.all(of: change, .builtIn).map {
                 world.withNeighbors($0.change(by: change, live: object))
             }
-            return Gate.assess(request, in: world.context).verdict.decision
+            return request
         }
     }
 
@@ -116,6 +123,24 @@ struct TurnoverTests {
                 == .requireApproval)
         #expect(try Live("StatefulSet", pods: ["old", "bad"]).decide(["replicas": 1]) == .requireApproval)
         #expect(try Live("StatefulSet", pods: ["bad", "old"]).decide(["replicas": 1]) == .requireApproval)
+    }
+
+    @Test("a new template counts together with a concurrent autoscaler or deletion, in either order")
+    func concurrent() throws {
+        let live = try Live("StatefulSet", pods: ["old", "old"])
+        let (world, pod) = (live.world, try #require(live.world.neighbors?.first))
+        let rollout = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": new])))
+        for other in [live.autoscaling(1, 1), world.request(ObjectWrite(deleting: pod))] {
+            for (first, second) in [(rollout, other), (other, rollout)] {
+                let later = second.addingUpStops(
+                    after: first.addingUpStops(under: world.policies).stops, under: world.policies
+                ).request
+                #expect(
+                    [first, later].map { Gate.assess($0, in: world.context).verdict.decision } == [
+                        .allow, .requireApproval,
+                    ])
+            }
+        }
     }
 
     @Test("a disruption budget holds for an autoscaler, a rollout, and a scale-down during a rollout")

@@ -11,6 +11,11 @@ package struct PodStop: Sendable, Hashable {
     var uid: String?
     /// For a workload: the fewest ready pods that it keeps.
     var remaining: Int = 0
+    /// A workload and its autoscaler are two objects, so the API server does not put their writes in order. Each needs to know the other's.
+    var range: ClosedRange<Int>?
+    var spec: JSONValue?
+    /// Of the workload before it has that spec.
+    var generation: Int64?
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 
@@ -28,7 +33,7 @@ package struct PodStop: Sendable, Hashable {
         let own: [PodView] = pods.filter {
             $0.isServing && (uid == nil ? $0.workload ?? ("", "") == (kind, name) : $0.uid == uid)
         }
-        let stopped = Set(own.sorted { rank($0) < rank($1) }.dropFirst(remaining).map(\.name))
+        let stopped = Set(own.sorted { rank($0) < rank($1) }.dropFirst(min(remaining, own.count)).map(\.name))
         return pods.map {
             stopped.contains($0.name) ? PodView($0.object.merging(patch: ["status": ["conditions": []]])) : $0
         }

@@ -12,6 +12,7 @@ package struct WorkloadState: Sendable, Hashable {
     package var status: JSONValue?
     /// Whether its controller has seen the present spec.
     var isStatusCurrent: Bool = true
+    var generation: Int64?
     /// Those of its present spec.
     var replicas: Int?
     /// The kind of the object that controls it, and so restores what a change takes away.
@@ -73,7 +74,8 @@ package struct WorkloadState: Sendable, Hashable {
             annotations[key] = value.stringValue
         }
         status = object["status"]
-        isStatusCurrent = status?["observedGeneration"] == object[path: "metadata", "generation"]
+        generation = object[path: "metadata", "generation"]?.integerValue
+        isStatusCurrent = status?["observedGeneration"]?.integerValue == generation
         replicas = object[path: "spec", "replicas"]?.integerValue.map { Int(min(max(0, $0), 1 << 20)) }
         resourceVersion = object[path: "metadata", "resourceVersion"]?.stringValue
         createdAt = object[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))

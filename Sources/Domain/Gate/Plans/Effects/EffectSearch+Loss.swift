@@ -24,18 +24,16 @@ struct PodLoss {
     var isCertain: Bool = true
 
     var ready: Int { pods.count(where: \.isReady) }
+    fileprivate var condition: String { isCertain ? "" : " at the minimum of its autoscaler" }
 }
 
 /// The one check for all of them, so that the same loss gets the same verdict.
 extension EffectSearch {
     mutating func judge(_ loss: PodLoss) {
-        if loss.turnover.remaining < loss.baseline.remaining {
-            stop =
-                loss.cause == .deletion
-                ? PodStop(kind: "Pod", name: change.target, uid: change.targetUID)
-                : PodStop(kind: change.kind.name, name: change.target, remaining: loss.turnover.remaining)
+        stop = PodStop(loss, of: change) ?? stop
+        if let text = outage(in: loss) {
+            add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas)
         }
-        if let text = outage(in: loss) { add(.workLost, text, isOwnWork: loss.cause == .fewerReplicas) }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         let isRelabeled: Bool = labels.map { $0 != PodView.template(in: change.before).labels } ?? false
         // A budget does not hold a workload that is deleted.
@@ -97,7 +95,7 @@ extension EffectSearch {
         let leaves: String = loss.isCertain && loss.cause != .rollout ? "leaves" : "can leave"
         add(
             .workLost,
-            "\(leaves) \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)"
+            "\(leaves) \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"
         )
     }
 
@@ -109,6 +107,22 @@ extension EffectSearch {
             return PodView.template(in: change.before).labels.allSatisfy { pod.label($0.key) == $0.value }
         }
         return pod.workload ?? ("", "") == (change.kind.name, change.target)
+    }
+}
+
+extension PodStop {
+    /// Nil if the change stops no pod.
+    fileprivate init?(_ loss: PodLoss, of change: TargetChange) {
+        let leavesFewer: Bool = loss.turnover.remaining < loss.baseline.remaining
+        guard leavesFewer || loss.turnover.stopped.count > loss.baseline.stopped.count else { return nil }
+        self.init(kind: change.kind.name, name: change.target, remaining: leavesFewer ? loss.turnover.remaining : .max)
+        if loss.cause == .deletion {
+            (uid, remaining) = (change.targetUID, 0)
+        } else if change.through == nil {
+            (spec, generation) = (change.after, change.state.generation)
+        } else if let least = change.state.minReplicasAfter {
+            range = least...max(least, change.after?["replicas"].podCount ?? 0)
+        }
     }
 }
 
@@ -125,7 +139,7 @@ extension ChangeRequest {
         for (index, change) in changes.enumerated()
         where change.state.status != nil && policies.workloadKinds.mayRunPods(change.kind) {
             request.changes[index].state.otherStops =
-                (change.state.otherStops + recent + stops).filter { !$0.isAbout(change) }.withoutRepetition
+                (change.state.otherStops + recent + stops).withoutRepetition
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             if let stop = search.stop, !search.found.contains(where: { $0.effect.type == .workLost }) {
                 stops.append(stop)

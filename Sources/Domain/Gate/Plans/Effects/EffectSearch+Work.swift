@@ -43,7 +43,9 @@ extension EffectSearch {
         guard let all = selector.isEmpty ? [] : answer(to: .pods(selector))?.map(PodView.init) else { return }
         let working: Int = all.count { $0.isWorking }
         if working > 0 {
-            add(.workLost, "stops a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
+            let verb: String =
+                isDeletion || isSuspended || change.after?["parallelism"] == 0 ? "stops" : "can stop a part of"
+            add(.workLost, "\(verb) a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
         } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {
@@ -113,6 +115,9 @@ extension EffectSearch {
 
     private mutating func autoscaledRange() -> ClosedRange<Int>? {
         guard change.through == nil, !isDeletion, change.after?["replicas"] != nil else { return nil }
+        if let range = change.state.otherStops.last(where: { $0.isAbout(change) && $0.range != nil })?.range {
+            return range
+        }
         let all = autoscalers()
         return all.first { $0.kind == change.kind.name && $0.name == change.target }?.range
     }

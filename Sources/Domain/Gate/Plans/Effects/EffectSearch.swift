@@ -16,7 +16,7 @@ struct EffectSearch {
     /// Whether it deletes a pod or a Job that has finished or never started.
     private(set) var isCleanup: Bool = false
     private(set) var repair: Repair?
-    /// Nil if the change leaves as many ready pods as there would be without it.
+    /// What other changes must know about this one.
     var stop: PodStop?
 
     var change: TargetChange { decoded.change }
@@ -88,7 +88,9 @@ struct EffectSearch {
 
     mutating func pods(labelled labels: [String: String] = [:]) -> [PodView] {
         let listed: [PodView] = (answer(to: .pods(labels)) ?? []).map(PodView.init)
-        return change.state.otherStops.reduce(listed) { $1.applied(to: $0, sparing: change.targetUID) }
+        return change.state.otherStops.filter { !$0.isAbout(change) }.reduce(listed) {
+            $1.applied(to: $0, sparing: change.targetUID)
+        }
     }
 
     /// `a, b and 3 more`. Agents choose the names, so any that could pass for a part of the sentence is left out.

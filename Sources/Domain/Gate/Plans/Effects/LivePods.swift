@@ -80,6 +80,7 @@ struct LivePods {
 extension EffectSearch {
     /// Nil in a file, which has no status.
     mutating func livePods() -> LivePods? {
+        let change: TargetChange = change.besideOtherStops
         guard let status = change.state.status else { return nil }
         let ready: Int = (status["readyReplicas"] ?? status["numberReady"]).podCount ?? 0
         // The other controllers count a pod as ready during its grace period, so their status never suffices.
@@ -96,5 +97,25 @@ extension EffectSearch {
     mutating func revisions() -> WorkloadRevisions {
         guard let query = change.revisionQuery else { return WorkloadRevisions([], ownedBy: "") }
         return WorkloadRevisions(answer(to: query) ?? [], ownedBy: change.targetUID ?? "")
+    }
+}
+
+extension TargetChange {
+    /// The change in the worst order with those that are not stored yet.
+    fileprivate var besideOtherStops: TargetChange {
+        var change: TargetChange = self
+        if through != nil,
+            let spec = state.otherStops.last(where: {
+                $0.isAbout(self) && $0.spec != nil && $0.generation == state.generation
+            })?.spec
+        {
+            change.after = spec
+        }
+        // The rollout of a StatefulSet does not wait for a pod whose deletion comes a moment later.
+        if kind == .statefulSet, state.otherStops.contains(where: { $0.uid != nil && $0.name.hasPrefix(target + "-") })
+        {
+            change.after?["podManagementPolicy"] = "Parallel"
+        }
+        return change
     }
 }

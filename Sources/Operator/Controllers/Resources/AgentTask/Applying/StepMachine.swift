@@ -51,7 +51,7 @@ enum StepMachine {
         let action =
             switch admitted.operation {
             case .apply: applyAction(admitted: admitted, step: step, live: live, isMarked: isMarked)
-            case .delete: deleteAction(admitted: admitted, live: live)
+            case .delete: deleteAction(admitted: admitted, step: step, live: live)
             case .run: StepAction.fail("\(admitted.title) is no Job")
             }
         // Do not apply the timeout to a rollout, which has its own pauses and time limits.
@@ -89,10 +89,12 @@ enum StepMachine {
         return .start
     }
 
-    private static func deleteAction(admitted: AdmittedTarget, live: GuardedSnapshot?) -> StepAction {
+    private static func deleteAction(admitted: AdmittedTarget, step: StepStatus, live: GuardedSnapshot?) -> StepAction {
         let title = admitted.title
         guard let live else { return .done }
         guard live.metadata.uid == admitted.uid else {
+            // A StatefulSet gives the replacement the name of the deleted pod.
+            if admitted.kind.rawValue == "Pod", step.phase == .waiting { return .done }
             return .replan("\(title) was deleted and created again after the plan was made")
         }
         if live.metadata.isBeingDeleted { return .wait("\(title) is being deleted") }
