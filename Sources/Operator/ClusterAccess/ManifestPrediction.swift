@@ -9,11 +9,13 @@ package enum ManifestPrediction {
     package static func result(of manifest: JSONValue, after earlier: JSONValue?, apply: DryRun, replace: DryRun)
         async throws -> JSONValue
     {
+        // A controller can write the status at any moment, which must not look like a part of the write.
+        let withoutStatus: JSONValue = manifest["status"] == nil ? ["status": .null] : [:]
         let result: JSONValue = try await apply(manifest)
-        guard let earlier else { return result }
+        guard let earlier else { return result.merging(patch: withoutStatus) }
         let pruned: JSONValue = result.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
         // The API server sets the defaults of the removed fields again.
-        return pruned == result ? result : try await replace(pruned)
+        return (pruned == result ? result : try await replace(pruned)).merging(patch: withoutStatus)
     }
 }
 

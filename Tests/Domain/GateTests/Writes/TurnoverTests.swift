@@ -143,6 +143,13 @@ struct TurnoverTests {
         }
     }
 
+    @Test("an autoscaler's stop is over once its minimum is back at the replicas")
+    func undone() throws {
+        let live = try Live("StatefulSet", pods: ["old", "old", "old"])
+        let stop = try #require(live.autoscaling(1, 3).addingUpStops(under: live.world.policies).stops.first)
+        #expect([2, 3].map { live.autoscaling($0, 3).changes.contains(where: stop.isUndone) } == [false, true])
+    }
+
     @Test("a disruption budget holds for an autoscaler, a rollout, and a scale-down during a rollout")
     func budgets() throws {
         let three = try Live("Deployment", pods: ["old", "old", "old"], budget: ["minAvailable": 2])

@@ -79,6 +79,14 @@ extension ContractSuite {
                 }
                 for (user, group, reason) in users {
                     let client = server.client(as: user, groups: [group])
+                    // The set-up waits only for the policy on approvals, and a new API server can load the others later.
+                    try await eventually("the policy to be in force") {
+                        do throws(APIError) {
+                            try await client.delete(
+                                AgentTask.kind, namespace: sandbox.namespace, name: "t", dryRun: true)
+                            return false
+                        } catch { return true }
+                    }
                     let deletion = try await denial {
                         try await client.delete(AgentTask.kind, namespace: sandbox.namespace, name: "t")
                     }

@@ -55,6 +55,10 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             "kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1",
             [add("/spec/changes/0/target/kind", "Deployment")]),
         BrokenRule(
+            AgentTask.kind,
+            "name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit",
+            [add("/spec/changes/0/target/name", "a:b")]),
+        BrokenRule(
             AgentTask.kind, "a change cannot depend on itself", [add("/spec/changes/0/dependsOn", ["more-h100"])]),
         BrokenRule(
             AgentTask.kind, "set either prometheus, object or job", [remove("/spec/verify/0/prometheus")]),

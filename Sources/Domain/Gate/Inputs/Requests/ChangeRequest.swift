@@ -201,7 +201,7 @@ extension TargetChange {
 
     /// The name of a Role can be any text, and must not pass for a part of a sentence.
     var shownTarget: String {
-        direct == nil || target.prefix(100).isPlainName && !target.contains(" ")
+        direct == nil || target.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.:".contains($0)) }
             ? target : JSONValue.string(target.shown).text()
     }
 

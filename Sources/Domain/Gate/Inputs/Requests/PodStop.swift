@@ -19,9 +19,13 @@ package struct PodStop: Sendable, Hashable {
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 
-    /// Whether a later change gives the workload more replicas again.
+    /// Whether a later change gives the workload its replicas back.
     package func isUndone(by change: TargetChange) -> Bool {
-        isAbout(change) && change.through == nil
+        guard isAbout(change) else { return false }
+        if change.through != nil {
+            return range != nil && change.state.minReplicasAfter ?? 0 >= change.state.replicas ?? .max
+        }
+        return range == nil
             && change.after?["replicas"]?.integerValue ?? 0 > change.before?["replicas"]?.integerValue ?? 0
     }
 

@@ -97,7 +97,9 @@ struct AdmissionPipeline: Sendable {
     ///
     /// - Returns: the gate's result, and what would hold the request although the gate admits it.
     func preview(_ request: AdmissionRequest, at now: Timestamp) -> Result<GateResult?, AdmissionStop> {
-        judge(request, isStored: false, at: now).map(\.result).flatMap { result in
+        var request: AdmissionRequest = request
+        request.change = context.recentStops.preview(request.change, under: context.cluster.policySetNow, at: now)
+        return judge(request, isStored: false, at: now).map(\.result).flatMap { result in
             guard let result, let task = request.newPlan?.task,
                 let hold = autonomy.foreseenHold(of: task, under: result.assessment.autonomy, at: now)
             else { return .success(result) }

@@ -16,6 +16,14 @@ final class RecentStops: Sendable {
 
     private let entries: Mutex<[Entry]> = Mutex([])
 
+    /// A request with the stops of the others, for a dry run.
+    func preview(_ request: ChangeRequest, under policies: PolicySet, at now: Timestamp) -> ChangeRequest {
+        let recent: [Entry] = entries.withLock { $0 }.filter {
+            now - $0.at < Self.time && $0.namespace == request.namespace && $0.request != request.uid
+        }
+        return recent.isEmpty ? request : request.addingUpStops(after: recent.map(\.stop), under: policies).request
+    }
+
     /// Notes the stops of a request, and returns it with those of the others.
     func reserve(_ request: ChangeRequest, under policies: PolicySet, at now: Timestamp) -> ChangeRequest {
         entries.withLock { entries in

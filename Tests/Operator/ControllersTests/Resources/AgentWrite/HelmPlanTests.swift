@@ -1,4 +1,3 @@
-import Gate
 import InterlockAPI
 import InterlockTestKit
 import JSON

@@ -105,7 +105,7 @@ struct HelmPlanner: Sendable {
 
     private func place(of manifest: JSONValue) async throws -> Place {
         let target = ChangeTarget(ofManifest: manifest)
-        guard ObjectName.isPossible(target.name.replacing(" ", with: "-")),
+        guard ObjectName.isPossible(target.name.replacingScalars { $0 == " " ? "-" : nil }),
             let kind = kinds[Self.kindName(of: manifest)],
             !kind.isNamespaced || ["", namespace].contains(manifest[path: "metadata", "namespace"]?.stringValue ?? "")
         else { return .outside }
