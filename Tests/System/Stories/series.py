@@ -213,7 +213,8 @@ class Series:
         for left, replicas in self.stops:
             if left == 0:
                 return "the last ready pod stopped"
-            if self.budget and left < self.required(replicas):
+            # A budget that asked for more pods than there were at the start was not broken by the series.
+            if self.budget and left < min(self.size, self.required(replicas)):
                 return f"the budget was left with {left} pods"
 
     def tear_down(self):
