@@ -189,6 +189,14 @@ struct TurnoverTests {
         #expect(live.decide(["schedule": schedule.json]) == expected)
     }
 
+    @Test("a denser schedule cuts short the runs that it replaces")
+    func replacedRuns() throws {
+        var live = try Live("Deployment", pods: [])
+        let spec: JSONValue = ["schedule": "0 2 * * *", "concurrencyPolicy": "Replace", "jobTemplate": ["spec": new]]
+        live.object = WriteWorld.object("CronJob", in: "batch/v1", ["spec": spec])
+        #expect(["* * * * *", "30 4 * * *"].map { live.decide(["schedule": $0.json]) } == [.requireApproval, .allow])
+    }
+
     @Test("Repair moves a workload only while none of its pods is ready, and never to the control plane")
     func move() throws {
         let moved: JSONValue = ["template": ["spec": ["nodeSelector": ["zone": "b"]]]]

@@ -63,10 +63,23 @@ extension EffectSearch {
 
     /// With the policy `Replace`, the next start of a schedule deletes the Job that still runs.
     mutating func searchCronJob() {
-        guard change.after?["concurrencyPolicy"] == "Replace", change.runningJobs > 0,
-            change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Replace"
-        else { return }
-        add(.workLost, "can replace its running Job")
+        guard change.after?["concurrencyPolicy"] == "Replace" else { return }
+        if change.runningJobs > 0, change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Replace" {
+            return add(.workLost, "can replace its running Job")
+        }
+        /// A run without a deadline is taken to last a week. Nil if the schedule cannot be read.
+        func startsWithinRun(_ spec: JSONValue?) -> Int? {
+            let seconds: Int64 = spec?[path: "jobTemplate", "spec", "activeDeadlineSeconds"]?.integerValue ?? .max
+            do {
+                let schedule = try CronSchedule(spec?["schedule"]?.stringValue ?? "", dialect: .cronJob)
+                return Duty(schedule, deadline: .seconds(min(max(1, seconds), 604_800)), overlaps: true).concurrentRuns
+            } catch { return nil }
+        }
+        if change.before?["schedule"] != change.after?["schedule"],
+            startsWithinRun(change.after) ?? .max > startsWithinRun(change.before) ?? 0
+        {
+            add(.workLost, "gives each run less time until the next one replaces it")
+        }
     }
 
     // MARK: Workloads with replicas
