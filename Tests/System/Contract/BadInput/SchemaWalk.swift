@@ -142,7 +142,7 @@ extension SchemaField {
             return [wrong("none of these", "FieldValueNotSupported"), wrong("", "FieldValueNotSupported")]
         }
         var values: [WrongValue] = []
-        if schema["pattern"] != nil { values.append(wrong("§ 1%", "FieldValueInvalid")) }
+        if schema["pattern"] != nil { values.append(wrong("§ %", "FieldValueInvalid")) }
         if schema["format"] == "date-time" { values.append(wrong("yesterday", "FieldValueTypeInvalid")) }
         if let length = limit("minLength"), length > 0 { values.append(wrong("", "FieldValueInvalid")) }
         if let length = limit("maxLength") {
