@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// The targets stand in the layers of docs/architecture.md, the lowest first. Each names exactly what it imports: a build finds
+// The targets stand in the layers of docs/contributing/architecture.md, the lowest first. Each names exactly what it imports: a build finds
 // an undeclared module only by chance. `make verify` checks both.
 
 let settings: [SwiftSetting] = [
@@ -431,7 +431,7 @@ if let names = Context.environment["INTERLOCK_TEST_TARGETS"]?.split(separator: "
 }
 
 // The development build, which all of `make build`, `make demo` and `make test` share, compiles each module in one of three ways.
-// docs/decisions/0028 gives the reasons.
+// docs/contributing/decisions/0028 gives the reasons.
 if Context.environment["INTERLOCK_DEVELOPMENT_BUILD"] != nil {
     // These are large and change often, so an edit recompiles only the files that it affects.
     let incremental: Set<String> = ["Controllers", "ControllersTests", "Gate", "GateTests"]

@@ -1,6 +1,6 @@
 """Measures what an agent's write costs the controller with and without leases, and runs many agents at once.
 
-`make bench-leases` calls this: leases.py PROGRAM. docs/benchmarks.md describes the method.
+`make bench-leases` calls this: leases.py PROGRAM. docs/contributing/benchmarks.md describes the method.
 """
 
 import base64

@@ -1,6 +1,7 @@
 """Times an allowed write by an agent, and the same write by a person with and without the webhook.
 
-`make bench-writes` starts a node and calls this: writes.py FOLDER ON_NODE. docs/benchmarks.md describes the method.
+`make bench-writes` starts a node and calls this: writes.py FOLDER ON_NODE.
+docs/contributing/benchmarks.md describes the method.
 """
 
 import base64

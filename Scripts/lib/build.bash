@@ -25,7 +25,7 @@ if [ -L .build ]; then
     touch "$BUILD_FOLDER" # Its age is the time since its last use.
 fi
 
-# The program and all tests share one development build (docs/decisions/0028). Package.swift has the flags of single modules.
+# The program and all tests share one development build (docs/contributing/decisions/0028). Package.swift has the flags of single modules.
 export INTERLOCK_DEVELOPMENT_BUILD=1
 BUILD_FLAGS=(--scratch-path "$BUILD_FOLDER" --disable-default-traits)
 # Backtraces still name functions. SwiftPM cannot link tests without an index, but it needs none of the system's modules.

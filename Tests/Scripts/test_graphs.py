@@ -128,7 +128,8 @@ class Folders(GraphTest):
 class Modules(GraphTest):
     def check(self, imports, declared=None, picture="  Domain/  Gate\n  Base/    Text"):
         declared = imports if declared is None else declared
-        self.write("docs/architecture.md", f"```text\nSources/\n{picture}\n```\n| `Text`, `Gate` | both |\n")
+        page = f"```text\nSources/\n{picture}\n```\n| `Text`, `Gate` | both |\n"
+        self.write("docs/contributing/architecture.md", page)
         targets = []
         for layer, name in ("Base", "Text"), ("Domain", "Gate"):
             path = f"Sources/{layer}/{name}"

@@ -103,13 +103,14 @@ class LinkCheck(unittest.TestCase):
 
     def test_each_page_is_in_the_index_or_in_that_of_its_folder(self):
         self.write("docs/README.md", "[a](guides/prices.md) [c](fields.md)")
-        self.write("CONTRIBUTING.md", "[a](docs/decisions) [b](docs/guides/lost.md)")
-        self.write("docs/decisions/README.md", "[a](1.md)")
+        self.write("CONTRIBUTING.md", "[a](docs/contributing/decisions) [b](docs/guides/lost.md)")
+        self.write("docs/contributing/decisions/README.md", "[a](1.md)")
         self.write("docs/fields.md", "[a](fields/task.md) [b](guides/lost.md)")
-        for page in "decisions/1", "decisions/2", "fields/task", "guides/lost":
+        for page in "contributing/decisions/1", "contributing/decisions/2", "fields/task", "guides/lost":
             self.write(f"docs/{page}.md", "")
         self.assertEqual(
-            [fault.split(":")[0] for fault in self.faults()], ["docs/decisions/2.md", "docs/guides/lost.md"]
+            [fault.split(":")[0] for fault in self.faults()],
+            ["docs/contributing/decisions/2.md", "docs/guides/lost.md"],
         )
 
     def test_arguments_choose_the_files(self):

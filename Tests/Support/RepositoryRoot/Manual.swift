@@ -8,7 +8,9 @@ public enum Manual {
         for folder in ["docs", "examples"] {
             let all = FileManager.default.enumerator(atPath: repositoryRoot.appending(path: folder).path)
             while let path = all?.nextObject() as? String {
-                if path.hasSuffix(".md"), !path.hasPrefix("decisions") { paths.append("\(folder)/\(path)") }
+                if path.hasSuffix(".md"), !path.hasPrefix("contributing/decisions") {
+                    paths.append("\(folder)/\(path)")
+                }
             }
         }
         return try paths.sorted().map { ($0, try text(of: $0)) }

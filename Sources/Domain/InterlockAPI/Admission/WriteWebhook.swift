@@ -5,7 +5,7 @@ import KubeCore
 ///
 /// The API server does not authenticate itself to webhooks, and its errors show the path of a failed webhook to the user. So it
 /// calls two for each write: one that decides and fails closed, and one with a secret path whose failures it ignores. The second
-/// call proves that the first comes from the API server (docs/decisions/0045-direct-writes.md).
+/// call proves that the first comes from the API server (docs/contributing/decisions/0045-direct-writes.md).
 package enum WriteWebhook {
     package static let name: String = "interlock-writes"
     package static let kind: ResourceKind = ResourceKind(

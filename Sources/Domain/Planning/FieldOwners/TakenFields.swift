@@ -4,7 +4,7 @@ import JSON
 /// Computes field ownership in the format of `metadata.managedFields`.
 ///
 /// A task takes fields from their owners. Fields that belong to a manifest are returned immediately, and all others by
-/// a rollback. See `docs/decisions/0005`.
+/// a rollback. See `docs/contributing/decisions/0005`.
 package enum TakenFields {
     /// The entries of `before`, with only those fields that `manager` has in `after`.
     package static func of(fieldsOf manager: String, before: JSONValue?, after: JSONValue?) -> [JSONObject] {

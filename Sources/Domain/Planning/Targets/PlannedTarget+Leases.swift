@@ -40,7 +40,7 @@ extension PlannedTarget {
         admitted.kind = .gpuNodePool
         admitted.name = change.target.name
         admitted.uid = pool.metadata.uid
-        // Use the base spec, because other leases start and end independently. See `docs/decisions/0023`.
+        // Use the base spec, because other leases start and end independently. See `docs/contributing/decisions/0023`.
         admitted.before = SpecDigest.of(base)
         admitted.after = SpecDigest.of(content)
         admitted.spec = content.json.objectValue

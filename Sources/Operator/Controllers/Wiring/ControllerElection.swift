@@ -10,7 +10,7 @@ import Summaries
 ///
 /// The client writes only while its term is valid, and is closed when the term's work has finished, so a write from one
 /// term cannot happen in another. In a service group, put this before the controller, so that it stops later. See
-/// `docs/decisions/0013`.
+/// `docs/contributing/decisions/0013`.
 public final class ControllerElection: Service {
     public let elector: LeaderElector
     private let shard: Int

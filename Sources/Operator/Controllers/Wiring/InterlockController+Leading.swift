@@ -60,7 +60,7 @@ extension InterlockController {
     /// A new leader decides from caches that were filled while another process led. A watch that is behind would hide
     /// that leader's last admissions, and the same budget would be spent twice.
     ///
-    /// Returns `false` if the term closes first. See `docs/decisions/0013`.
+    /// Returns `false` if the term closes first. See `docs/contributing/decisions/0013`.
     private func confirmCaches(in term: LeaderTerm, of shard: Int) async -> Bool {
         defer { leadership?.setObstacle(nil, shard: shard) }
         return await withTaskGroup(of: Bool.self) { group in

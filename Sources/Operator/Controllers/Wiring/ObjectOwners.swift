@@ -1,5 +1,5 @@
 // All code that may write Interlock's own objects. The task and schedule reconcilers are not listed, so they can write
-// only through `WriteGate`. See `docs/decisions/0005`.
+// only through `WriteGate`. See `docs/contributing/decisions/0005`.
 
 // The ConfigMaps, routes and evaluation Jobs of agents.
 extension AgentActuator: ObjectOwner {}

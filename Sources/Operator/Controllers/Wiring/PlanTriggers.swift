@@ -6,7 +6,7 @@ import KubeRuntime
 import Planning
 
 /// Determines which open tasks a change affects. Each rule lists what is known to be irrelevant, so a new field
-/// triggers replanning until it is listed. See `docs/decisions/0043`.
+/// triggers replanning until it is listed. See `docs/contributing/decisions/0043`.
 enum PlanTriggers {
     /// The fields in the status of a pool or an agent that no complete plan reads.
     private static let unreadFields: Set<String> = [

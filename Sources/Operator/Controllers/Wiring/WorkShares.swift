@@ -6,7 +6,7 @@ import KubeRuntime
 /// Assigns each object to a fair-queuing share and an urgency in its controller's queue, without decoding it.
 ///
 /// A share affects only the order of work, so the annotations need no verification. Forging them only moves a task
-/// between the shares of its own namespace. See `docs/decisions/0043`.
+/// between the shares of its own namespace. See `docs/contributing/decisions/0043`.
 enum WorkShares {
     /// An agent with more tasks ready than this gets one worker. A batch of 200 still gets all.
     static let floodDepth: Int = 250

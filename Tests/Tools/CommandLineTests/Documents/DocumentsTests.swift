@@ -65,7 +65,7 @@ struct DocumentsTests {
         let list = "Tests/System/Documents/foreign-flags.txt"
         let helps = [Interlock.helpMessage(columns: 1_000)] + Self.commands.values
         let known = helps.reduce(into: try Manual.words(in: list)) { $0.formUnion(flags($1)) }
-        for (path, text) in try Manual.pages() where path != "docs/benchmarks.md" {
+        for (path, text) in try Manual.pages() where path != "docs/contributing/benchmarks.md" {
             #expect(flags(text).subtracting(known) == [], "\(path): another program's flag belongs in \(list)")
         }
     }

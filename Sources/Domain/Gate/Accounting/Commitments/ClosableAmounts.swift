@@ -1,7 +1,8 @@
 import InterlockAPI
 import KubeCore
 
-/// The cost that closing a pool would save, which is all of its cost above the minimum size. See `docs/decisions/0023`.
+/// The cost that closing a pool would save, which is all of its cost above the minimum size. See
+/// `docs/contributing/decisions/0023`.
 struct ClosableAmounts: Sendable {
     private let whole: PoolAmounts
     private let floor: PoolAmounts

@@ -3,8 +3,8 @@ import KubeCore
 
 /// What one pool contributes to a total, now and until its leases end.
 ///
-/// At any time, the largest of the admitted, reserved and running amounts counts. See `docs/decisions/0023` for who
-/// pays.
+/// At any time, the largest of the admitted, reserved and running amounts counts. See
+/// `docs/contributing/decisions/0023` for who pays.
 struct PoolAmounts: Sendable, Hashable {
     private struct Share: Sendable, Hashable {
         var amount: Int128

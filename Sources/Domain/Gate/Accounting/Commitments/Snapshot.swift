@@ -4,7 +4,7 @@ import KubeCore
 /// A running cluster at one time, including which of its kinds are unread.
 ///
 /// Other modules cannot reach its pods, nodes and workloads. They ask a question, such as `evaluate`, which throws
-/// `NotReady` if the answer depends on an unread kind. See `docs/decisions/0023`.
+/// `NotReady` if the answer depends on an unread kind. See `docs/contributing/decisions/0023`.
 package struct Snapshot: Sendable {
     let context: GateContext
 

@@ -2,7 +2,8 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// What runs in a cluster and what may still come, kept up to date one object at a time. See `docs/decisions/0023`.
+/// What runs in a cluster and what may still come, kept up to date one object at a time. See
+/// `docs/contributing/decisions/0023`.
 ///
 /// Each method that changes it returns whether a total may have changed.
 package struct ClusterWorkloads: Sendable {

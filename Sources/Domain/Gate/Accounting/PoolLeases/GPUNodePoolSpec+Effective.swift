@@ -6,7 +6,7 @@ extension GPUNodePoolSpec {
     ///
     /// The size is the largest of the spec's own size and that of each lease, clamped to the minimum and maximum size.
     /// A scale-down limits the spec and the leases that were admitted before it. Only `NoCapacity` can go below the
-    /// minimum size, in which case it also lowers `floor` in the result. See `docs/decisions/0023`.
+    /// minimum size, in which case it also lowers `floor` in the result. See `docs/contributing/decisions/0023`.
     public func effectiveSpec(
         leases: [ActiveLease], scaleDowns: [ScaleDown], at now: Timestamp
     ) -> GPUNodePoolSpec {

@@ -6,7 +6,7 @@ extension ScaleDown {
     ///
     /// Unlike other scale-downs, a closing does not reduce what is admitted: plans and totals ignore it, it survives
     /// admissions, and it also limits later leases. The pool can therefore reopen without a new decision. See
-    /// `docs/decisions/0023`.
+    /// `docs/contributing/decisions/0023`.
     public var isBudgetClosing: Bool { until != nil }
 }
 

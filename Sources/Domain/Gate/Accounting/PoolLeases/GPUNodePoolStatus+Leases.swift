@@ -6,7 +6,7 @@ extension GPUNodePoolStatus {
     public var admittedBase: GPUNodePoolSpec? { base ?? admitted }
 
     /// The effective spec without leases and budget closings. Plans start from this spec, so that a change that makes
-    /// leased nodes permanent pays for them. See `docs/decisions/0023`.
+    /// leased nodes permanent pays for them. See `docs/contributing/decisions/0023`.
     public var withoutLeases: GPUNodePoolSpec? {
         admittedBase?.effectiveSpec(leases: [], scaleDowns: lastingScaleDowns, at: Self.always)
     }

@@ -4,7 +4,7 @@ import KubeCore
 /// An exact amount of money that can be negative, such as what is left of a budget.
 package struct Balance: Sendable, Hashable, Comparable, AdditiveArithmetic {
     /// Amounts are stored in ticks of 1/3600 of a millionth, so that an hourly price multiplied by any number of
-    /// seconds is exact. See `docs/decisions/0004`.
+    /// seconds is exact. See `docs/contributing/decisions/0004`.
     static let ticksPerMillionth: Int128 = 3_600
 
     let ticks: Int128

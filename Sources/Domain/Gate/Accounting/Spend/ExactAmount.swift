@@ -2,7 +2,7 @@ import InterlockAPI
 import KubeCore
 
 /// An amount in ticks. A tick is 1/3600 of a millionth, the smallest fraction that an hourly price multiplied by
-/// seconds can produce. See `docs/decisions/0004`.
+/// seconds can produce. See `docs/contributing/decisions/0004`.
 public struct ExactAmount: Sendable, Hashable, Comparable {
     /// Never negative.
     public private(set) var ticks: Int128

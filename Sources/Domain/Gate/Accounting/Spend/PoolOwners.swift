@@ -6,7 +6,7 @@ import KubeCore
 /// A lease owns the nodes that it added at its admission, except those that the base has since grown to include. If
 /// several leases added a node, the oldest lease owns it. All other nodes belong to whoever last changed the base, so a
 /// change never charges anyone else. Nodes beyond the base and the leases have no owner: they are being removed or were
-/// never admitted. See `docs/decisions/0023`.
+/// never admitted. See `docs/contributing/decisions/0023`.
 public struct PoolOwners: Sendable, Hashable {
     public struct Share: Sendable, Hashable {
         /// In the unit of the pool's size.

@@ -5,7 +5,7 @@ import KubeCore
 ///
 /// The ledger contains the integral of the usage from the start of its period until `through`, regardless of how often
 /// or how regularly it is updated. Usage before `through` is never counted again, even if a clock is set back. See
-/// `docs/decisions/0023`.
+/// `docs/contributing/decisions/0023`.
 public enum SpendMeter {
     /// The status with the usage from `through` until `now`.
     ///

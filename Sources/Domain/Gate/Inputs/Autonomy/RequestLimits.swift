@@ -6,7 +6,7 @@ import Text
 /// The request limits for one requester acting as one agent.
 ///
 /// They are checked before a task is planned, so a policy matches only by namespace, agent and requester. See
-/// `docs/decisions/0043`.
+/// `docs/contributing/decisions/0043`.
 package struct RequestLimits: Sendable {
     /// One limit for one account.
     struct Term: Sendable {

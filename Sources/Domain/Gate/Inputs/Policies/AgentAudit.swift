@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 /// The only way in which a policy that is not enforced lets more through: the direct writes of the agents that it names
-/// pass, in the namespaces and for the kinds that it names. See `docs/decisions/0045`.
+/// pass, in the namespaces and for the kinds that it names. See `docs/contributing/decisions/0045`.
 package struct AgentAudit: Sendable, Hashable {
     package let policy: String
     /// Users and AgentConfigs.

@@ -9,7 +9,8 @@ public final class CompiledPolicy: Sendable {
     public let name: String
     /// Nil if the policy could not be decoded.
     public let spec: GuardPolicySpec?
-    /// The policy's errors. A policy with any error blocks all matching changes. See `docs/decisions/0003`.
+    /// The policy's errors. A policy with any error blocks all matching changes. See
+    /// `docs/contributing/decisions/0003`.
     public let problems: [PolicyProblem]
     /// Entries that can match nothing. They are reported and block nothing, because stored policies must keep working.
     public let ignoredEntries: [PolicyProblem]

@@ -5,7 +5,7 @@ import KubeCore
 enum MatchAnswer: Int, Sendable, Comparable {
     case no
     /// The match cannot be determined. The policy applies, but does not replace the baseline approval. See
-    /// `docs/decisions/0003`.
+    /// `docs/contributing/decisions/0003`.
     case possibly
     case surely
 

@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 /// The workloads that agents have scaled up, and the recent increases and operations, as listed in their ledger. This
-/// is a pure value type. See `docs/decisions/0023`.
+/// is a pure value type. See `docs/contributing/decisions/0023`.
 public struct WorkloadList: Sendable, Hashable {
     public internal(set) var entries: [CountedWorkload]
     package private(set) var increases: [RecentIncrease] = []

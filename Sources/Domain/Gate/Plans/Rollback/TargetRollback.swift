@@ -1,7 +1,7 @@
 import InterlockAPI
 
 /// What a rollback does with one change. It reverts only what the task changed and no one else has changed since. See
-/// `docs/decisions/0005`.
+/// `docs/contributing/decisions/0005`.
 public enum TargetRollback: Sendable, Hashable {
     /// The target needs its earlier values.
     case restore(EarlierValues)

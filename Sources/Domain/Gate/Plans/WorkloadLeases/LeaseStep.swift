@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 /// What to do next about the lease of one workload. A lease is active, has a notice, is stopping, and then is ended or overdue.
-/// It has ended only when its pods are gone. See `docs/decisions/0046`.
+/// It has ended only when its pods are gone. See `docs/contributing/decisions/0046`.
 package struct LeaseStep: Sendable {
     package enum Write: Sendable, Hashable {
         /// A merge patch for the workload.

@@ -8,7 +8,7 @@ extension Gate {
     /// stays within the terms that it names, can be used once, and counts once per person and rule. It expires after the rule's `validFor`, measured
     /// from when it was first seen or signed. A denial by an approver stops the plan as long as its annotation exists.
     /// A break-glass overrides the approvals and freezes of the policies that allow its author to use it. The order of
-    /// annotations does not matter. See `docs/decisions/0020`.
+    /// annotations does not matter. See `docs/contributing/decisions/0020`.
     ///
     /// - Parameters:
     ///   - requester: nil if the requester is unknown; a rule with separation of duties then accepts no approval.

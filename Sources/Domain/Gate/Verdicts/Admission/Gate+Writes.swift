@@ -82,7 +82,7 @@ extension Gate {
     }
 
     /// The bounds that the targets already violate before the request. A rollback may return to that state, because
-    /// doing so adds no new risk. See `docs/decisions/0005`.
+    /// doing so adds no new risk. See `docs/contributing/decisions/0005`.
     public static func toleratedViolations(before request: ChangeRequest, in context: GateContext) -> [String] {
         violations(of: request, \.before, in: context).map { digest(of: $0.violation) }
     }

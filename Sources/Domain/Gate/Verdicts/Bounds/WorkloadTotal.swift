@@ -56,7 +56,8 @@ struct WorkloadTotal {
         let values = workload.counts(measure)
         let gpus = workload.counts(.count(.gpus))
         increase += values.increase
-        // As with a pool, whoever scales up a workload pays for all of it from then on. See `docs/decisions/0023`.
+        // As with a pool, whoever scales up a workload pays for all of it from then on. See
+        // `docs/contributing/decisions/0023`.
         let wasOwn = scope.counts(
             namespace: request.namespace, agent: workload.counted?.agent, task: workload.counted?.task)
         let isOwn =

@@ -44,7 +44,7 @@ enum BuiltInRules {
         }
     }
 
-    /// The baseline approval, for changes that no approval rule covers. See `docs/decisions/0003`.
+    /// The baseline approval, for changes that no approval rule covers. See `docs/contributing/decisions/0003`.
     static func baseline(impact: Impact) -> (RuleVerdict, ApprovalRequirement) {
         approval(because: .highImpact(impact: impact))
     }

@@ -6,7 +6,7 @@ import KubeCore
 /// A pool can govern an existing NodePool only if a policy lists the two together.
 ///
 /// NodePools are cluster-scoped, so the author of any pool could otherwise drain another team's nodes. See
-/// `docs/decisions/0025`.
+/// `docs/contributing/decisions/0025`.
 enum NodePoolGrants {
     /// Checks changes that newly reference a NodePool or let it start more nodes. A pool that has lost its grant can
     /// still scale down or release the NodePool.

@@ -2,7 +2,8 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The digests of a plan. They cover no sentence, and no amount that moves with the clock. See `docs/decisions/0003`.
+/// The digests of a plan. They cover no sentence, and no amount that moves with the clock. See
+/// `docs/contributing/decisions/0003`.
 enum PlanDigest {
     /// The digest of what is asked, whatever it costs and whichever rules apply.
     static func intent(of request: ChangeRequest) -> String {

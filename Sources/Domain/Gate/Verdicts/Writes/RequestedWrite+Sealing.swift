@@ -4,7 +4,8 @@ import JSON
 import KubeCore
 import Text
 
-/// Keeps the values of a write from the users who can read its task, but not its target. See `docs/decisions/0045`.
+/// Keeps the values of a write from the users who can read its task, but not its target. See
+/// `docs/contributing/decisions/0045`.
 ///
 /// The key comes from the target itself: from its UID, which the task withholds, and from its content. A refused write
 /// therefore changes nothing, and whoever can read the target needs no further permission.

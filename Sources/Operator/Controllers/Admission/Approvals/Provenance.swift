@@ -10,7 +10,7 @@ import Planning
 /// The controller therefore stores two things in the status, which only it can write: a digest of the policies in
 /// force, and the approvals that already existed when it first saw those policies. These old approvals are set aside.
 /// Any other approval is newer, so its author is verified for as long as the digest is unchanged. See
-/// `docs/decisions/0020`.
+/// `docs/contributing/decisions/0020`.
 struct Provenance: Sendable, Hashable {
     /// Which annotations name the requester.
     enum Subject: Sendable, Hashable {

@@ -82,7 +82,7 @@ struct AdmissionService: Sendable {
     }
 
     /// Whether the cache has exactly the policies that the API server has. Each kind has its own watch, so a change can
-    /// arrive before an earlier creation, edit or deletion of a policy. See `docs/decisions/0005`.
+    /// arrive before an earlier creation, edit or deletion of a policy. See `docs/contributing/decisions/0005`.
     ///
     /// - Parameter listing: one that began after the request had arrived.
     func knowsAllPolicies(_ listing: PolicyListing? = nil) async throws -> Bool {

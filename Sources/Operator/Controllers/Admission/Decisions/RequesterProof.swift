@@ -4,7 +4,7 @@ import KubeCore
 
 /// A verified requester stays verified when the admission policies change. The status therefore records a requester
 /// only after the API server has confirmed the current policies, because the caches may not show a deletion yet. See
-/// `docs/decisions/0020`.
+/// `docs/contributing/decisions/0020`.
 extension ApprovalVerifier {
     /// Confirms a requester that the status does not contain yet. Throws if the policies changed.
     ///

@@ -9,7 +9,7 @@ import Synchronization
 /// Watches the admission policies of a cluster, and decides how far approvals are trusted.
 ///
 /// The policies are compared when one of them changes. The age of their caches is checked at each call. For changes
-/// that the caches do not show yet, callers use `ApprovalVerifier.confirm`. See `docs/decisions/0020`.
+/// that the caches do not show yet, callers use `ApprovalVerifier.confirm`. See `docs/contributing/decisions/0020`.
 final class AdmissionPolicyMonitor: Sendable {
     struct Settings: Sendable {
         var expected: ExpectedAdmission

@@ -3,7 +3,8 @@ import InterlockAPI
 import KubeCore
 import KubeRuntime
 
-/// With several shards, one process admits changes and the others put them into effect. See `docs/decisions/0013`.
+/// With several shards, one process admits changes and the others put them into effect. See
+/// `docs/contributing/decisions/0013`.
 extension GuardedReconciler {
     /// The work of the admitting process, which has nothing to do for an admitted spec.
     ///

@@ -7,7 +7,7 @@ import Planning
 import Providers
 
 /// Keeps the admitted spec of an object in effect, and asks the gate if the object's own spec differs from it. See
-/// `docs/decisions/0005`.
+/// `docs/contributing/decisions/0005`.
 struct GuardedReconciler<Actuating: Actuator>: Reconciler {
     typealias Resource = Actuating.Resource
 

@@ -54,7 +54,7 @@ enum TaskAdoption {
     }
 
     /// Recognizes a rollback: the object has the task's values, and its spec returns to the previous ones. Those were
-    /// part of the admitted plan. See `docs/decisions/0005`.
+    /// part of the admitted plan. See `docs/contributing/decisions/0005`.
     private static func rollback<Resource: GuardedResource>(
         of resource: Resource, by task: AgentTask, at now: Timestamp
     ) -> AdmittedBy? {

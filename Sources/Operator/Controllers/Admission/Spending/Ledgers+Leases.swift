@@ -4,7 +4,8 @@ import KubeCore
 
 extension Ledgers {
     /// Records in each target of a lease how many nodes its pool has without the lease. Those nodes never belong to the
-    /// lease, even if the base changes later. Call this under the admission lock. See `docs/decisions/0023`.
+    /// lease, even if the base changes later. Call this under the admission lock. See
+    /// `docs/contributing/decisions/0023`.
     ///
     /// Throws if an admitted change is about to replace the pool's nodes, because the lease was not planned for the new
     /// ones.

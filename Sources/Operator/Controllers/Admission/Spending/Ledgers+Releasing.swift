@@ -12,7 +12,7 @@ extension Ledgers {
     ///
     /// The caches show most admissions, and `AssumedAdmissions` has the latest ones of this process. If neither knows
     /// the holder, another process may be about to admit it. Writing the holder's status first makes that write fail,
-    /// after which the reservation can be released safely. See `docs/decisions/0023`.
+    /// after which the reservation can be released safely. See `docs/contributing/decisions/0023`.
     ///
     /// - Parameter uid: of the object that is being admitted, whose old reservation is replaced.
     func releaseStale(

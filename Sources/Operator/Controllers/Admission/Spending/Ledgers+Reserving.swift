@@ -18,7 +18,8 @@ struct OpenLedger: Sendable {
 /// An admission takes two writes. The first adds a reservation to the ledger of each policy that covers the cost; the
 /// second is the admitting status. Both carry the resource version that the decision was based on, because a process
 /// that has lost its leadership may still write. If its reservation is already in a ledger, the next leader releases it
-/// first (`releaseStale`). Otherwise the reservation fails, because the ledger has changed. See `docs/decisions/0023`.
+/// first (`releaseStale`). Otherwise the reservation fails, because the ledger has changed. See
+/// `docs/contributing/decisions/0023`.
 extension Ledgers {
     /// Under the admission lock, before the verdict: opens the ledgers of all enforced budgets whose cost the request
     /// raises.
@@ -113,7 +114,8 @@ extension Ledgers {
 
 extension TargetChange {
     /// Whether a budget that charges for running nodes may have to reserve more for the pool although its hourly cost
-    /// is unchanged: a higher minimum size, or different removal or provider settings. See `docs/decisions/0023`.
+    /// is unchanged: a higher minimum size, or different removal or provider settings. See
+    /// `docs/contributing/decisions/0023`.
     fileprivate var mayReserveMore: Bool {
         guard let before, let after else { return false }
         return after["floor"]?.integerValue ?? 0 > before["floor"]?.integerValue ?? 0

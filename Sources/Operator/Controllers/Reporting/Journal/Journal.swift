@@ -11,7 +11,7 @@ import Synchronization
 /// Records what happened to tasks, pools, agents, policies and prices.
 ///
 /// The audit events are derived from the objects (`ObjectActs`), so a leader finds those that its predecessor missed.
-/// For all others, it records a gap. Reconcilers do not wait for the journal. See `docs/decisions/0034`.
+/// For all others, it records a gap. Reconcilers do not wait for the journal. See `docs/contributing/decisions/0034`.
 final class Journal: Sendable {
     /// A direct write is recorded when its outcome is known, which is at most this long after it passed.
     private static let longestDelay: Duration = WorkloadList.writeTime * 3

@@ -75,7 +75,7 @@ struct TaskReconciler: Reconciler {
     }
 
     /// Takes the next action. A task that was just admitted also writes its first change, while the API server's
-    /// responses are still fresh. See `docs/decisions/0043`.
+    /// responses are still fresh. See `docs/contributing/decisions/0043`.
     private func advance(_ stored: AgentTask) async throws -> Outcome {
         var task = stored
         // The last reconcile may have written a target without recording the step.

@@ -6,7 +6,7 @@ import KubeCore
 import Planning
 import Providers
 
-/// The writes that an agent makes under a grant. See `docs/decisions/0046`.
+/// The writes that an agent makes under a grant. See `docs/contributing/decisions/0046`.
 extension WriteJudge {
     enum GrantAnswer {
         case decided(WriteVerdict)

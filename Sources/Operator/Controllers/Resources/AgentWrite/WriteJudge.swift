@@ -6,7 +6,7 @@ import Logging
 import Planning
 
 /// Evaluates a write that an agent sends to the API server, using the pipeline that admits tasks. See
-/// `docs/decisions/0045`.
+/// `docs/contributing/decisions/0045`.
 struct WriteJudge: Sendable {
     /// How long a write waits for a list. The first pod or policy that needs a kind starts one, which is usually short.
     private static let listPatience: Duration = .seconds(2)

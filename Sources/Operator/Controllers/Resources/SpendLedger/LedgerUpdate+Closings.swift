@@ -2,7 +2,8 @@ import Gate
 import InterlockAPI
 import KubeCore
 
-/// The closing decisions, stored in the ledger, of a budget that charges for running nodes. See `docs/decisions/0023`.
+/// The closing decisions, stored in the ledger, of a budget that charges for running nodes. See
+/// `docs/contributing/decisions/0023`.
 extension LedgerUpdate {
     static let closing: String = ConditionType.closing
     static let closed: String = ConditionType.poolsClosed

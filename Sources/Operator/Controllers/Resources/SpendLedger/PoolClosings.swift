@@ -6,7 +6,7 @@ import KubeRuntime
 /// Closes and reopens pools according to the ledger of a budget that charges for running nodes.
 ///
 /// The ledger stores the decision, and the pools follow it after every count, so a restart in between loses nothing.
-/// See `docs/decisions/0023`.
+/// See `docs/contributing/decisions/0023`.
 struct PoolClosings: Sendable {
     let context: ControllerContext
     let admission: AdmissionService

@@ -7,7 +7,8 @@ import Logging
 import Providers
 import Synchronization
 
-/// Measures the grants of one namespace, and ends the workloads whose lease or grant is over. See `docs/decisions/0046`.
+/// Measures the grants of one namespace, and ends the workloads whose lease or grant is over. See
+/// `docs/contributing/decisions/0046`.
 struct WorkloadLeaseReconciler: Reconciler {
     /// What the last reconcile of each namespace has read.
     final class Memory: Sendable {

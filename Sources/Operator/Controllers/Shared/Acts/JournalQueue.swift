@@ -2,7 +2,7 @@ import Evidence
 import KubeCore
 import Synchronization
 
-/// The audit events ("acts") that are waiting to be written to the journal. See `docs/decisions/0034`.
+/// The audit events ("acts") that are waiting to be written to the journal. See `docs/contributing/decisions/0034`.
 final class JournalQueue: Sendable {
     /// A few minutes of events in a large cluster. If the disk fails for longer, further events are dropped. The journal
     /// then records a gap, and recovers what the objects still show.

@@ -7,7 +7,7 @@ import KubeCore
 /// The audit events ("acts") that can be derived from one version of an object.
 ///
 /// Each event has an ID that is computed from the object, so comparing two versions, or reading one after a crash,
-/// yields the same events. See `docs/decisions/0034`.
+/// yields the same events. See `docs/contributing/decisions/0034`.
 struct ObjectActs {
     let object: JournalObject
     let now: Timestamp

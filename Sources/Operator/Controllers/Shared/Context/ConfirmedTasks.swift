@@ -6,7 +6,7 @@ import Synchronization
 /// The tasks whose changes this process is writing, as just confirmed by the API server.
 ///
 /// A pool or an agent that finds such a change in its spec does not need to read the task again. See
-/// `docs/decisions/0043`.
+/// `docs/contributing/decisions/0043`.
 final class ConfirmedTasks: Sendable {
     // A mutex: the reconcilers of tasks write it, and those of their targets read it.
     private let tasks = Mutex<[ObjectKey: (task: AgentTask, at: Timestamp)]>([:])

@@ -4,7 +4,8 @@ import KubeCore
 
 extension ControllerContext {
     /// Sends a request that an end needs. If the controller's own roles do not allow it, as after the removal of an agent, it
-    /// is sent again as the account `interlock-ending`, which can only stop workloads. See `docs/decisions/0046`.
+    /// is sent again as the account `interlock-ending`, which can only stop workloads. See
+    /// `docs/contributing/decisions/0046`.
     func withRightToEnd<Value>(_ send: () async throws -> Value) async throws -> Value {
         do { return try await send() } catch let status as Status where status.isMissingRight {
             do { return try await Impersonation.$current.withValue(endingAccount) { try await send() } } catch let other

@@ -3,7 +3,7 @@ import KubeRuntime
 import Synchronization
 
 /// The terms in which this process is the leader, by shard. A term is added only after the caches are confirmed. See
-/// `docs/decisions/0013`.
+/// `docs/contributing/decisions/0013`.
 final class Leadership: Sendable {
     /// A term, and the client that can write in it.
     struct Lead: Sendable {

@@ -6,7 +6,7 @@ struct ReconcileRole: OptionSet, Sendable, Hashable {
     /// writes everything that raises the committed cost, one change after the other.
     static let admitting = ReconcileRole(rawValue: 1)
     /// Everything else: applying admitted changes, and reporting. The leader of the namespace's shard does this. See
-    /// `docs/decisions/0013`.
+    /// `docs/contributing/decisions/0013`.
     static let carryingOut = ReconcileRole(rawValue: 2)
 
     static let all: ReconcileRole = [.admitting, .carryingOut]

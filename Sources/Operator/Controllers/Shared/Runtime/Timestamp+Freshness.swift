@@ -2,7 +2,7 @@ import KubeCore
 
 extension Duration {
     /// How long a response of the API server can be reused by the following steps. A slower step sends a new request.
-    /// See `docs/decisions/0043`.
+    /// See `docs/contributing/decisions/0043`.
     static let answerTTL = Duration.seconds(1)
 }
 

@@ -4,7 +4,7 @@ import Synchronization
 /// The direct writes that the webhook has let through, until it is known whether the API server stored them.
 ///
 /// It is kept in memory. After a change of leader, a rate stays used up, and the task of an approval has what the new
-/// leader needs to find the outcome. See `docs/decisions/0045`.
+/// leader needs to find the outcome. See `docs/contributing/decisions/0045`.
 final class PendingWrites: Sendable {
     // A mutex: reviews are answered at the same time.
     private let open: Mutex<[PendingWrite]> = Mutex([])

@@ -5,7 +5,7 @@ import KubeCore
 ///
 /// A scope closes as soon as its remaining budget no longer covers the committed cost until the end of the day or
 /// month, plus the cost of running at full size while the pools close. Only measured spend counts, so missing data
-/// never closes a pool. See `docs/decisions/0023`.
+/// never closes a pool. See `docs/contributing/decisions/0023`.
 public struct BudgetClosings: Sendable {
     /// One minute between ledger updates, plus one minute to scale down the pools and their providers.
     public static let reactionSeconds: Int64 = 120

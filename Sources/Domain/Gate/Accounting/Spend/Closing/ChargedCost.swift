@@ -4,7 +4,7 @@ import KubeCore
 /// The cost that the daily and monthly limits of a budget must cover.
 ///
 /// By default, this is the full committed cost. For a closable pool, a budget with `charge: Running` covers only the
-/// minimum size, plus the cost of the full size while the pool is being closed. See `docs/decisions/0023`.
+/// minimum size, plus the cost of the full size while the pool is being closed. See `docs/contributing/decisions/0023`.
 struct ChargedCost: Sendable {
     /// The cost that continues after the pools are closed.
     private(set) var kept: CostForecast

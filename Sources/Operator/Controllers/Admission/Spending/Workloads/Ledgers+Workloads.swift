@@ -9,7 +9,7 @@ import Logging
 ///
 /// Tasks can be deleted, and workloads have no Interlock status, so the list is stored in a ledger, which only the
 /// controller writes. An entry is written before the admission, with the resource version that the decision was based
-/// on. See `docs/decisions/0023`.
+/// on. See `docs/contributing/decisions/0023`.
 extension Ledgers {
     /// Under the admission lock, before the verdict: the ledger that `count` will write; nil if it is missing or not needed.
     func workloadLedger(for request: ChangeRequest) throws -> SpendLedger? {
@@ -40,7 +40,7 @@ extension Ledgers {
         let hold: WorkloadList.Hold = list.admit(input, isApproved: isApproved, jobs: jobs)
         let receipt: WorkloadLedger.Receipt? = try write(list, to: ledger)
         // This write takes longer than everything else in a direct write, so the agent waits for it only if a failure
-        // could hide a workload. One that is listed is watched anyway. See `docs/decisions/0045`.
+        // could hide a workload. One that is listed is watched anyway. See `docs/contributing/decisions/0045`.
         guard let receipt, receipt.isRoutine, input.asked.isWriteWithoutTask, !hold.addsWorkload,
             list.leases == ledger.status.leases
         else { return (hold, receipt) }

@@ -7,7 +7,7 @@ import Providers
 /// Decides which of an agent's sessions get which revision. It writes nothing.
 ///
 /// Every revision follows the same path: `begin`, then `proceed` through evaluations and steps. Only a revision whose
-/// content has already passed takes the shortcut (`isFree`). See `docs/decisions/0005`.
+/// content has already passed takes the shortcut (`isFree`). See `docs/contributing/decisions/0005`.
 struct AgentRelease {
     let agent: AgentConfig
     let admitted: AgentRevision

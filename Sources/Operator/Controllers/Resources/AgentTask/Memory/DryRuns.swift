@@ -7,7 +7,7 @@ import Synchronization
 /// Caches the API server's responses to the dry runs of one plan, for existing pools and agents.
 ///
 /// A response is reused only for the same change to the same version of its target. The real write is conditional on
-/// that version, too. See `docs/decisions/0043`.
+/// that version, too. See `docs/contributing/decisions/0043`.
 final class DryRuns: Sendable {
     struct Answer: Sendable {
         let change: TaskChange

@@ -3,7 +3,7 @@ import KubeCore
 
 /// What the reconcile that admits a task has just learned from the API server by listing the policies, dry-running the
 /// changes and writing the task. The same reconcile writes the first change without repeating those requests. See
-/// `docs/decisions/0043`.
+/// `docs/contributing/decisions/0043`.
 struct FreshAdmission: Sendable {
     let dryRuns: DryRuns
     /// The time before the first of those requests.

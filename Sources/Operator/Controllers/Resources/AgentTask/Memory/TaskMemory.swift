@@ -3,7 +3,7 @@ import KubeCore
 import Synchronization
 
 /// State that task reconciles keep to save API requests. Losing it causes extra requests, but changes no decision. See
-/// `docs/decisions/0043`.
+/// `docs/contributing/decisions/0043`.
 final class TaskMemory: Sendable {
     /// Enough for 10,000 tasks that change a pool. Further pending tasks repeat their dry runs in each reconcile.
     private static let mostBytesOfPlans: Int = 64_000_000

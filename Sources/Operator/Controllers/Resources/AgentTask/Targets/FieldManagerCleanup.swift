@@ -5,7 +5,7 @@ import Planning
 import Providers
 
 /// Returns fields to the managers of their manifests, and keeps a target's managed fields from growing with the number
-/// of tasks. It changes no values. See `docs/decisions/0005`.
+/// of tasks. It changes no values. See `docs/contributing/decisions/0005`.
 struct FieldManagerCleanup: Sendable {
     let context: ControllerContext
     let client: any ClusterClient

@@ -4,7 +4,8 @@ import JSON
 import KubeCore
 import Planning
 
-/// The write that starts a queued Job. Kueue makes it, so it does not pass the webhook. See `docs/decisions/0025`.
+/// The write that starts a queued Job. Kueue makes it, so it does not pass the webhook. See
+/// `docs/contributing/decisions/0025`.
 extension AgentTaskSpec {
     /// Every requester can make a task look like this. That admits nothing, and a new task could repeat a denied request as well.
     var queuedJobStart: RequestedWrite? {

@@ -5,7 +5,7 @@ import KubeCore
 import Planning
 
 /// The lifecycle of a write that a task's requester makes itself: Pending until the webhook allows it, then Waiting
-/// until the API server has stored it, or Pending again if it has not. See `docs/decisions/0045`.
+/// until the API server has stored it, or Pending again if it has not. See `docs/contributing/decisions/0045`.
 enum WriteMachine {
     /// How long after the admission the requester can make its writes. Their cost is reserved for that long.
     static let timeout: DurationString = .hours(1)

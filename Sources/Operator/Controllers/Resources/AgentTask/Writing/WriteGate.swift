@@ -6,7 +6,7 @@ import Planning
 import Providers
 
 /// The only way in which tasks, rollbacks, sandboxes and schedules change the cluster. Their reconcilers have no client
-/// that can write. See `docs/decisions/0005`.
+/// that can write. See `docs/contributing/decisions/0005`.
 struct WriteGate: Sendable {
     let context: ControllerContext
     let admission: AdmissionService

@@ -5,7 +5,7 @@ import KubeCore
 import Providers
 
 /// Helm writes its release record before any object, and the record contains the manifest. Judging it as the whole plan
-/// stops a command before it has changed anything. See `docs/decisions/0045`.
+/// stops a command before it has changed anything. See `docs/contributing/decisions/0045`.
 extension WriteJudge {
     /// Leaves the rest of the webhook's time for the verdict and its task.
     private static let planningTime: Duration = .seconds(8)

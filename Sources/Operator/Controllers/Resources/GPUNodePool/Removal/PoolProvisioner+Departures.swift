@@ -5,7 +5,8 @@ import KubeCore
 import KubeRuntime
 import Providers
 
-/// Removes the nodes that are no longer admitted, and reports those that cannot be removed. See `docs/decisions/0025`.
+/// Removes the nodes that are no longer admitted, and reports those that cannot be removed. See
+/// `docs/contributing/decisions/0025`.
 extension PoolProvisioner {
     /// Records which nodes are being removed, keeps new pods off them, and deletes those whose notice has ended.
     ///
