@@ -123,3 +123,17 @@ class Reference(unittest.TestCase):
         self.assertIn("| `prices` **required** | list of [object](#specprices) | All. |", lines)
         self.assertIn("| `highest` | [object](#specprices) | One. |", lines)
         self.assertIn("| `hourly` | integer | Cost. Default: 0. |", lines)
+
+    def test_a_status_omits_internal_fields_but_they_still_need_descriptions(self):
+        def field(**members):
+            return {"type": "object", "description": "Text.", "properties": members}
+
+        number = {"type": "integer", "description": "Number."}
+        status = field(session=number, steps=field(a=number), verdict=field(b=number))
+        version = {"name": "v1", "storage": True, "schema": {"openAPIV3Schema": field(status=status)}}
+        kind = fields.Kind({"group": "g", "names": {"kind": "Task"}, "scope": "Cluster", "versions": [version]}, {})
+        lines = "\n".join(kind.part("status")).splitlines()
+        self.assertEqual([line.split("`")[1] for line in lines if line.startswith("| `")], ["steps", "verdict", "b"])
+        self.assertIn("| `steps` | object | Text. |", lines)
+        with self.assertRaisesRegex(pages.SourceError, "status.session.a needs a description"):
+            fields.check_descriptions(field(session=field(a={"type": "string"})), "status")

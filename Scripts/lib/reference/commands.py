@@ -15,6 +15,8 @@ Node = dict[str, Any]
 PAGE = FOLDER / "commands.md"
 # Options that are described once, for all commands that have them with the usual help.
 SHARED = ("kubeconfig", "context", "namespace")
+# Arguments that are described once if they have the same help as in this command.
+USUAL = {"status": (*SHARED, "output"), "deny": ("object", "yes")}
 OF_ALL = ("help", "version")
 READS = [
     re.compile(r'nvironment\["([A-Z_]+)"'),
@@ -36,16 +38,17 @@ def pages(program: str) -> Pages:
     }
     if sum(map(len, groups.values())) != len(commands):
         raise SourceError("interlock help --all does not show each command in a group; correct Scripts/lib/reference")
-    shared = [argument for argument in commands["status"]["arguments"] if name_of(argument) in SHARED]
-    overview = [
-        [title if command is group[0] else "", command_link(command), prose(command["abstract"])]
-        for title, group in groups.items()
-        for command in group
+    shared = [
+        argument
+        for command, names in USUAL.items()
+        for argument in commands[command]["arguments"]
+        if (name_of(argument) or argument["valueName"]) in names
     ]
+    overview = [[title, ", ".join(map(command_link, group))] for title, group in groups.items()]
     codes = [["0", "Success."]] + [[status.value, status.comment] for status in sources.constants("CommandStatus")]
     check_variables()
     parts = {
-        "overview": table(["group", "command", "what it does"], overview),
+        "overview": table(["group", "commands"], overview),
         "options": options(shared + root["arguments"]),
         "exit-codes": table(["code", "meaning"], codes),
         "commands": "\n".join(text for group in groups.values() for one in group for text in section(one, shared)),
@@ -95,16 +98,13 @@ def section(command: Node, shared: list[Node]) -> Iterator[str]:
     own = [one for one in shown if one not in common]
     yield f"{'#' * (len(command['superCommands']) + 1)} `{words_of(command)}`\n\n{prose(command['abstract'])}\n"
     if not children(command):
-        yield f"```text\n{usage(command, shown)}\n```\n"
+        yield f"```text\n{usage(command, shown, common)}\n```\n"
     if command.get("discussion", "").lstrip("\n").startswith("  "):
         yield "Examples:\n"
     yield from paragraphs(command.get("discussion", ""))
     for title in dict.fromkeys([None, *(one.get("sectionTitle") for one in own)]):
         if arguments := [one for one in own if one.get("sectionTitle") == title]:
             yield (f"**{title.capitalize()}**\n\n" if title else "") + options(arguments)
-    if common:
-        names = code(*(f"--{name_of(one)}" for one in common))
-        yield f"It takes the {link('shared options', 'Shared options')} {names}.\n"
     if children(command):
         first = command.get("defaultSubcommand")
         default = f" Without one, it runs {code(first)}." if first else ""
@@ -113,9 +113,15 @@ def section(command: Node, shared: list[Node]) -> Iterator[str]:
         yield from section(child, shared)
 
 
-def usage(command: Node, arguments: list[Node]) -> str:
+def usage(command: Node, arguments: list[Node], common: list[Node]) -> str:
+    """Names the shared options, because the command's table omits them."""
     words = [words_of(command)]
-    if any(one["kind"] != "positional" and one["isOptional"] for one in arguments):
+    named = [one for one in common if one["kind"] != "positional"]
+    if set(SHARED) <= set(map(name_of, named)):
+        words.append("[cluster-options]")
+        named = [one for one in named if name_of(one) not in SHARED]
+    words += [f"[{form(one).split()[0].rstrip(',')}]" for one in named]
+    if any(one["kind"] != "positional" and one["isOptional"] and one not in common for one in arguments):
         words.append("[options]")
     for one in sorted(arguments, key=lambda one: one["kind"] == "positional"):
         text = form(one) + " ..." * one["isRepeating"]
@@ -162,5 +168,5 @@ def meaning(argument: Node) -> str:
     if argument.get("defaultValue"):
         texts.append(f"Default: {code(argument['defaultValue'])}.")
     if argument["kind"] == "option" and argument["isRepeating"] and "repeat" not in " ".join(texts).lower():
-        texts.append("Can be repeated.")
+        texts.append("Repeatable.")
     return " ".join(texts)

@@ -1,4 +1,4 @@
-"""The fields of each kind, from its CustomResourceDefinition."""
+"""The fields that users write or read, from each kind's CustomResourceDefinition."""
 
 import json
 import re
@@ -26,21 +26,51 @@ FORMS = {
 # How a description says what these keys of the schema say.
 SAID = {"minimum": r"(Minimum:|From|At least) -?\d", "maximum": r"Maximum:|From \S+ to ", "default": "Default"}
 
+# The controller's own bookkeeping, which the manual leaves to kubectl explain: whole kinds, and fields of a status.
+INTERNAL_KINDS = ("SpendLedger", "VerdictRecord")
+INTERNAL_FIELDS = {
+    "status.observedGeneration",
+    "status.admission",
+    "status.approverTerms",
+    "status.breakers",
+    "status.canceledDrains",
+    "status.checkedUsers",
+    "status.counted",
+    "status.deletionApproved",
+    "status.earlier",
+    "status.endingJobs",
+    "status.endpointsMeasuredAt",
+    "status.interrupted",
+    "status.problem",
+    "status.proof",
+    "status.session",
+    "status.sessions",
+    "status.unapproved",
+}
+# The objects inside a status that scripts commonly read. Only these get a section.
+DETAILED = {"status.plan", "status.plan.cost", "status.verdict", "status.verdict.rules[]"}
+# Interlock writes this part of a spec itself.
+UNDETAILED = {"spec.writes[]"}
+
 
 def pages() -> Pages:
     definitions = sources.documents(Path("manifests/crds/interlock.dev.yaml").read_text(encoding="utf-8"))
     described: dict[str, tuple[str, str]] = {}
     kinds = [Kind(definition["spec"], described) for definition in definitions]
+    for kind in kinds:
+        for part in "spec", "status":
+            check_descriptions(kind.schema["properties"][part], f"{kind.name}: {part}")
+    listed = [kind for kind in kinds if kind.name not in INTERNAL_KINDS]
     # All specs first, so that a status refers to the spec that it repeats.
-    specs = [kind.part("spec") for kind in kinds]
+    specs = [kind.part("spec") for kind in listed]
     result: Pages = dict.fromkeys((FOLDER / "fields").glob("*.md"))
-    for kind, spec in zip(kinds, specs, strict=True):
-        result[FOLDER / "fields" / kind.page] = "\n".join([*kind.head(), *spec, *kind.part("status"), *kind.columns()])
+    for kind, spec in zip(listed, specs, strict=True):
+        result[FOLDER / "fields" / kind.page] = "\n".join([*kind.head(), *spec, *kind.part("status")])
     rows = [
-        [f"[{kind.name}](fields/{kind.page})", kind.scope, kind.short_names, prose(kind.schema["description"])]
+        [f"[{kind.name}](fields/{kind.page})" if kind in listed else kind.name, kind.scope, kind.short_names]
         for kind in kinds
     ]
-    return result | filled(FOLDER / "fields.md", {"kinds": table(["kind", "scope", "short name", "what it is"], rows)})
+    return result | filled(FOLDER / "fields.md", {"kinds": table(["kind", "scope", "short name"], rows)})
 
 
 class Kind:
@@ -57,13 +87,11 @@ class Kind:
 
     def head(self) -> Iterator[str]:
         yield f"<!-- generated from manifests/crds; {NOTICE} -->\n\n# {self.name} fields\n"
-        yield (
-            f"This page lists every field of the kind `{self.name}` in `{self.api_version}`. "
-            "[Fields](../fields.md) explains the types, and lists the other kinds.\n"
-        )
         yield prose(self.schema["description"]) + "\n"
-        columns = link("columns of `kubectl get`", "Columns of kubectl get")
-        yield f"On this page: {link('`spec`', 'spec')}, {link('`status`', 'status')}, and the {columns}.\n"
+        yield (
+            f"This page lists the {link('`spec`', 'spec')} and the {link('`status`', 'status')} in "
+            f"`{self.api_version}`. [Fields](../fields.md) explains the types, and what is omitted.\n"
+        )
         yield from rules([("", self.schema)])
 
     def part(self, name: str) -> list[str]:
@@ -74,12 +102,12 @@ class Kind:
         self.described.setdefault(identity(schema), (self.name, path))
         rows, inner = [], []
         for name, field in schema.get("properties", {}).items():
-            if "description" not in field:
-                raise SourceError(f"{self.name}: {path}.{name} needs a description in Sources/Domain/InterlockAPI")
+            if f"{path}.{name}" in INTERNAL_FIELDS:
+                continue
             prefix, suffix, element = unwrapped(field)
             form = scalar(element)
-            if "properties" in element:
-                own = self.name, f"{path}.{name}{suffix}"
+            own = self.name, f"{path}.{name}{suffix}"
+            if "properties" in element and (has_section(own[1]) or identity(element) in self.described):
                 kind, place = self.described.setdefault(identity(element), own)
                 if (kind, place) == own:
                     inner.append((place, element))
@@ -94,28 +122,31 @@ class Kind:
         for place, element in inner:
             yield from self.sections(place, element)
 
-    def columns(self) -> Iterator[str]:
-        yield "## Columns of `kubectl get`\n"
-        yield table(
-            ["column", "field", "description"],
-            (
-                [
-                    column["name"] + (" (with `-o wide`)" if column.get("priority") else ""),
-                    code(column["jsonPath"]),
-                    prose(column.get("description", "")),
-                ]
-                for column in self.version.get("additionalPrinterColumns", [])
-            ),
-        )
-
 
 def page_of(kind: str) -> str:
     return f"{kind.lower()}.md"
 
 
+def check_descriptions(schema: Schema, path: str) -> None:
+    """Also those of omitted fields, because kubectl explain shows them."""
+    for name, field in schema.get("properties", {}).items():
+        if "description" not in field:
+            raise SourceError(f"{path}.{name} needs a description in Sources/Domain/InterlockAPI")
+        check_descriptions(unwrapped(field)[2], f"{path}.{name}")
+
+
+def has_section(path: str) -> bool:
+    return path in DETAILED if path.startswith("status") else path not in UNDETAILED
+
+
 def identity(schema: Schema) -> str:
     """Equal for objects whose sections would be equal."""
-    return json.dumps([schema.get(key) for key in ("properties", "required", "x-kubernetes-validations")])
+    members = schema.get("properties", {})
+    rows = [
+        [name, description(field), unwrapped(field)[0], scalar(unwrapped(field)[2]), identity(unwrapped(field)[2])]
+        for name, field in members.items()
+    ]
+    return json.dumps([rows, schema.get("required"), *rules([("", schema), *members.items()])]) if members else ""
 
 
 def unwrapped(field: Schema) -> tuple[str, str, Schema]:
@@ -148,9 +179,9 @@ def description(field: Schema) -> str:
         if field.get(key, {}) not in ({}, []) and not re.search(said, text):
             text += f" {key.capitalize()}: {prose(json.dumps(field[key]).strip(chr(34)))}."
     if field.get("minItems"):
-        text += f" If set, at least {field['minItems']} {'entry' if field['minItems'] == 1 else 'entries'}."
+        text += " Cannot be empty." if field["minItems"] == 1 else f" If set, at least {field['minItems']} entries."
     if keys := field.get("x-kubernetes-list-map-keys"):
-        text += f" Entries differ in {code(*keys)}."
+        text += f" Unique: {code(*keys)}."
     if "pattern" in element and element["pattern"] not in FORMS:
         text += f" Pattern: {code(element['pattern'])}."
     return text
@@ -164,4 +195,4 @@ def rules(schemas: list[tuple[str, Schema]]) -> Iterator[str]:
         if rule["rule"] not in FORMS
     ]
     if lines:
-        yield "The API server checks further rules, and refuses with these messages:\n\n" + "".join(lines)
+        yield "Further validation rules:\n\n" + "".join(lines)

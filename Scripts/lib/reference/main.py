@@ -3,7 +3,8 @@
 A page is ordinary text, except between the lines `<!-- generated: NAME …-->` and `<!-- end -->`. To change such a
 part, change its source, and run `make generate`:
 
-  fields           the descriptions in Sources/Domain/InterlockAPI, by way of manifests/crds
+  fields           the descriptions in Sources/Domain/InterlockAPI, by way of manifests/crds; fields.py lists what
+                   is omitted
   commands         the program's help; needs --program
   chart-values     the comments in packaging/chart/values.yaml, and values.schema.json; also the chart's README
   metrics          the help texts, and the comment above each: // counter: label, label
