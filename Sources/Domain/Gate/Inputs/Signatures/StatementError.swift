@@ -1,7 +1,7 @@
 /// Why a signed statement does not count. The text continues the name of its author: `is for a different object`.
 public struct StatementError: Error, Sendable, Hashable, CustomStringConvertible {
     public enum Cause: Sendable, Hashable {
-        /// It does not have the form that `docs/reference/signatures.md` describes.
+        /// It does not have the form that `docs/guides/approve/identities.md` describes.
         case form
         /// It is about another object.
         case object
