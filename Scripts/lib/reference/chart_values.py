@@ -1,11 +1,11 @@
-"""The values of the Helm chart, for the manual and for the chart's own README."""
+"""The values of the Helm chart, for the chart's README."""
 
 import json
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from lib.reference.pages import FOLDER, Pages, SourceError, code, filled, link, table
+from lib.reference.pages import Pages, SourceError, code, filled, link, table
 
 CHART = Path("packaging/chart")
 GENERAL = "Controller and installation"
@@ -22,10 +22,8 @@ def pages() -> Pages:
     for title in [title for title, rows in groups.items() if len(rows) == 1]:
         groups[GENERAL] += groups.pop(title)
     contents = "Groups: " + ", ".join(link(title, title) for title in groups) + ".\n"
-    sections = [f"## {title}\n\n{table(HEAD, rows)}" for title, rows in groups.items()]
-    whole = table(HEAD, (row for rows in groups.values() for row in rows))
-    manual = filled(FOLDER / "chart-values.md", {"values": "\n".join([contents, *sections])})
-    return manual | filled(CHART / "README.md", {"values": whole})
+    sections = [f"### {title}\n\n{table(HEAD, rows)}" for title, rows in groups.items()]
+    return filled(CHART / "README.md", {"values": "\n".join([contents, *sections])})
 
 
 def values() -> Iterator[tuple[list[str], str, str]]:

@@ -6,7 +6,7 @@ part, change its source, and run `make generate`:
   fields           the descriptions in Sources/Domain/InterlockAPI, by way of manifests/crds; fields.py lists what
                    is omitted
   commands         the program's help; needs --program
-  chart-values     the comments in packaging/chart/values.yaml, and values.schema.json; also the chart's README
+  chart-values     the comments in packaging/chart/values.yaml, and values.schema.json; written to the chart's README
   metrics          the help texts, and the comment above each: // counter: label, label
   events           the comments of EventReason, TaskPhase, ConditionType and ConditionReason
   roles            manifests/rbac, with the comments For:, Bind: and Allows: above each role
