@@ -16,7 +16,9 @@ PAGE = FOLDER / "commands.md"
 # Options that are described once, for all commands that have them with the usual help.
 SHARED = ("kubeconfig", "context", "namespace")
 # Arguments that are described once if they have the same help as in this command.
-USUAL = {"status": (*SHARED, "output"), "deny": ("object", "yes")}
+USUAL = {"status": (*SHARED, "output"), "deny": ("object", "yes"), "replay": ("directory",)}
+# These commands refer to another one for the arguments that both have with the same help.
+SIMILAR = {"interlock deny": "approve", "interlock break-glass": "approve", "interlock statement": "approve"}
 OF_ALL = ("help", "version")
 READS = [
     re.compile(r'nvironment\["([A-Z_]+)"'),
@@ -51,7 +53,12 @@ def pages(program: str) -> Pages:
         "overview": table(["group", "commands"], overview),
         "options": options(shared + root["arguments"]),
         "exit-codes": table(["code", "meaning"], codes),
-        "commands": "\n".join(text for group in groups.values() for one in group for text in section(one, shared)),
+        "commands": "\n".join(
+            text
+            for group in groups.values()
+            for one in group
+            for text in section(one, shared, commands.get(SIMILAR.get(words_of(one), "")))
+        ),
     }
     return filled(PAGE, parts)
 
@@ -92,10 +99,11 @@ def command_link(command: Node) -> str:
     return link(code(words_of(command).partition(" ")[2]), words_of(command))
 
 
-def section(command: Node, shared: list[Node]) -> Iterator[str]:
+def section(command: Node, shared: list[Node], similar: Node | None = None) -> Iterator[str]:
     shown = [one for one in command.get("arguments", []) if is_shown(one) and name_of(one) not in OF_ALL]
-    common = [one for one in shown if options([one]) in [options([usual]) for usual in shared]]
-    own = [one for one in shown if one not in common]
+    common = also_in(shared, shown)
+    repeated = [one for one in also_in(similar["arguments"], shown) if one not in common] if similar else []
+    own = [one for one in shown if one not in common + repeated]
     yield f"{'#' * (len(command['superCommands']) + 1)} `{words_of(command)}`\n\n{prose(command['abstract'])}\n"
     if not children(command):
         yield f"```text\n{usage(command, shown, common)}\n```\n"
@@ -105,12 +113,19 @@ def section(command: Node, shared: list[Node]) -> Iterator[str]:
     for title in dict.fromkeys([None, *(one.get("sectionTitle") for one in own)]):
         if arguments := [one for one in own if one.get("sectionTitle") == title]:
             yield (f"**{title.capitalize()}**\n\n" if title else "") + options(arguments)
+    if similar and repeated:
+        yield f"See {command_link(similar)} for {code(*(f'--{name_of(one)}' for one in repeated))}.\n"
     if children(command):
         first = command.get("defaultSubcommand")
         default = f" Without one, it runs {code(first)}." if first else ""
         yield f"Its commands are {', '.join(map(command_link, children(command)))}.{default}\n"
     for child in children(command):
         yield from section(child, shared)
+
+
+def also_in(others: list[Node], arguments: list[Node]) -> list[Node]:
+    """The arguments that `others` has with the same help."""
+    return [one for one in arguments if options([one]) in [options([other]) for other in others]]
 
 
 def usage(command: Node, arguments: list[Node], common: list[Node]) -> str:

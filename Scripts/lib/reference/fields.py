@@ -49,8 +49,9 @@ INTERNAL_FIELDS = {
 }
 # The objects inside a status that scripts commonly read. Only these get a section.
 DETAILED = {"status.plan", "status.plan.cost", "status.verdict", "status.verdict.rules[]"}
-# Interlock writes this part of a spec itself.
-UNDETAILED = {"spec.writes[]"}
+# Interlock writes the first itself. The second is deprecated, and repeats fields of spec.allow.
+UNDETAILED = {"spec.writes[]", "spec.routine[]"}
+LENGTH = re.compile(r" Maximum: \d+ characters\.")
 
 
 def pages() -> Pages:
@@ -92,7 +93,6 @@ class Kind:
             f"This page lists the {link('`spec`', 'spec')} and the {link('`status`', 'status')} in "
             f"`{self.api_version}`. [Fields](../fields.md) explains the types, and what is omitted.\n"
         )
-        yield from rules([("", self.schema)])
 
     def part(self, name: str) -> list[str]:
         return list(self.sections(name, self.schema["properties"][name], is_top=True))
@@ -116,9 +116,6 @@ class Kind:
             rows.append([code(name) + (" **required**" if is_required else ""), prefix + form, description(field)])
         yield f"{'##' if is_top else '###'} `{path}`\n"
         yield table(["field", "type", "description"], rows) if rows else "It has no fields.\n"
-        members = schema.get("properties", {})
-        plain = [(name, field) for name, field in members.items() if "properties" not in field]
-        yield from rules([("", schema), *plain])
         for place, element in inner:
             yield from self.sections(place, element)
 
@@ -146,7 +143,7 @@ def identity(schema: Schema) -> str:
         [name, description(field), unwrapped(field)[0], scalar(unwrapped(field)[2]), identity(unwrapped(field)[2])]
         for name, field in members.items()
     ]
-    return json.dumps([rows, schema.get("required"), *rules([("", schema), *members.items()])]) if members else ""
+    return json.dumps([rows, schema.get("required")]) if members else ""
 
 
 def unwrapped(field: Schema) -> tuple[str, str, Schema]:
@@ -171,7 +168,7 @@ def scalar(schema: Schema) -> str:
 
 def description(field: Schema) -> str:
     """With what the schema demands, unless the description says it already."""
-    text, element = prose(field["description"]), unwrapped(field)[2]
+    text, element = prose(LENGTH.sub("", field["description"])), unwrapped(field)[2]
     for key, said in SAID.items():
         # The range of a decimal only repeats its pattern, for numbers without quotes.
         if key != "default" and field.get("x-kubernetes-int-or-string"):
@@ -185,14 +182,3 @@ def description(field: Schema) -> str:
     if "pattern" in element and element["pattern"] not in FORMS:
         text += f" Pattern: {code(element['pattern'])}."
     return text
-
-
-def rules(schemas: list[tuple[str, Schema]]) -> Iterator[str]:
-    lines = [
-        f"- {code(name) + ': ' if name else ''}{prose(rule.get('message') or code(rule['rule']))}\n"
-        for name, schema in schemas
-        for rule in schema.get("x-kubernetes-validations", [])
-        if rule["rule"] not in FORMS
-    ]
-    if lines:
-        yield "Further validation rules:\n\n" + "".join(lines)
