@@ -89,10 +89,7 @@ class Kind:
     def head(self) -> Iterator[str]:
         yield f"<!-- generated from manifests/crds; {NOTICE} -->\n\n# {self.name} fields\n"
         yield prose(self.schema["description"]) + "\n"
-        yield (
-            f"This page lists the {link('`spec`', 'spec')} and the {link('`status`', 'status')} in "
-            f"`{self.api_version}`. [Fields](../fields.md) explains the types, and what is omitted.\n"
-        )
+        yield f"The API version is `{self.api_version}`. [Fields](../fields.md) explains how to read this page.\n"
 
     def part(self, name: str) -> list[str]:
         return list(self.sections(name, self.schema["properties"][name], is_top=True))
