@@ -16,7 +16,7 @@ struct ExportTests {
     private func problems(_ files: TarArchive.Files, _ journal: TemporaryJournal) throws -> [String] {
         var tar = TarArchive()
         for (path, bytes) in files { tar.add(path, bytes) }
-        return try ArchiveVerification(of: tar.finished, key: journal.key.publicKey).findings
+        return try ArchiveVerification(of: tar.finished, keys: [journal.key.publicKey]).findings
             .filter { $0.level == .problem }.map(\.file)
     }
 
@@ -63,7 +63,7 @@ struct ExportTests {
         try journal.write(1)
         let tar = try export(journal)
         for bytes in [Array(tar.prefix(100)), Array(tar.prefix(600)), Array(tar.dropLast(1_024)) + tar, tar + tar] {
-            #expect(throws: EvidenceError.self) { try ArchiveVerification(of: bytes, key: journal.key.publicKey) }
+            #expect(throws: EvidenceError.self) { try ArchiveVerification(of: bytes, keys: [journal.key.publicKey]) }
         }
     }
 
@@ -84,7 +84,7 @@ struct ExportTests {
         let signer = try String(contentsOf: folder.appending(path: "08-signers"), encoding: .utf8)
         let result = try ArchiveVerification(
             of: Array(Data(contentsOf: folder.appending(path: "08-journal-of-triple.tar"))),
-            key: PublicKey(openSSH: String(signer.drop { $0 != " " })))
+            keys: [PublicKey(openSSH: String(signer.drop { $0 != " " }))])
         #expect(result.findings == [] && result.events == 9)
     }
 }

@@ -23,6 +23,16 @@ struct LateSignatureTests {
         try journal.folder.verify(key: journal.key.publicKey).unsignedLines
     }
 
+    @Test("a journal whose key was rotated verifies with both keys, and with neither alone")
+    func rotated() throws {
+        let (journal, next) = (try TemporaryJournal(), try TemporaryJournal.newKey())
+        try journal.write(2)
+        try journal.write(2, at: Self.start + .seconds(60), by: next)
+        let keys = [journal.key.publicKey, next.publicKey]
+        #expect(try journal.folder.verify(keys: keys).isIntact)
+        for key in keys { #expect(try !journal.folder.verify(key: key).isIntact) }
+    }
+
     @Test("the next writer signs them, verify says so, and an export proves them")
     func signed() async throws {
         let journal = try crashed()

@@ -10,11 +10,11 @@ package struct ArchiveVerification: Sendable {
     package var events: Int { list.acts.count }
     package var isIntact: Bool { !findings.contains { $0.level == .problem } }
 
-    /// - Parameter key: the key of the installation. It must come from somewhere else than the archive.
-    package init(of tar: [UInt8], key: PublicKey) throws(EvidenceError) {
+    /// - Parameter keys: those of the installation. They must come from somewhere else than the archive.
+    package init(of tar: [UInt8], keys: [PublicKey]) throws(EvidenceError) {
         var unchecked = try TarArchive.files(in: tar)
         files = unchecked.count
-        let signed = checkSignatures(in: &unchecked, key: key)
+        let signed = checkSignatures(in: &unchecked, keys: keys)
         checkLines(in: &unchecked, against: signed)
         checkActList(unchecked.removeValue(forKey: ActList.path))
         let guide = unchecked.removeValue(forKey: EvidenceGuide.path) ?? []
@@ -29,15 +29,15 @@ package struct ArchiveVerification: Sendable {
     }
 
     /// The rows `DIGEST  PATH` of all lists with a valid signature.
-    private mutating func checkSignatures(in files: inout TarArchive.Files, key: PublicKey) -> Set<Substring> {
+    private mutating func checkSignatures(in files: inout TarArchive.Files, keys: [PublicKey]) -> Set<Substring> {
         var rows: Set<Substring> = []
         for path in files.keys.sorted() where [".sums", ".late.sums"].contains(where: { Place(path, $0) != nil }) {
             let sums = files.removeValue(forKey: path) ?? []
             let armored = String(decoding: files.removeValue(forKey: path + ".sig") ?? [], as: UTF8.self)
             do throws(SSHSignatureError) {
                 let signature = try Signature(armored: armored)
-                guard signature.key == key else {
-                    fail(path, "is signed with \(signature.key) instead of \(key)")
+                if let problem = signature.problem(asNoneOf: keys) {
+                    fail(path, problem)
                     continue
                 }
                 _ = try signature.verify(Array(sums), namespace: Checkpoint.namespace)

@@ -45,7 +45,7 @@ extension JournalFolder {
     private func lateSignature(
         upTo head: JournalHead, by key: PrivateKey, at now: Timestamp
     ) throws(EvidenceError) -> Checkpoint? {
-        var check = FileCheck(file: head.file, key: key.publicKey)
+        var check = FileCheck(file: head.file, keys: [key.publicKey])
         try check.read(from: self)
         guard check.isAuthentic, check.head == head, check.unsigned.count == check.unsignedLines + 1 else { return nil }
         return try Checkpoint(signing: check.unsigned, upTo: head, isLate: true, at: now, by: key)

@@ -7,7 +7,7 @@ struct FileCheck {
     private static let maximumUnsigned = 1 << 16
 
     private let file: String
-    private let key: PublicKey
+    private let keys: [PublicKey]
     private let known: [Int: [KnownHead]]
     private let lateSignatures: [Int: Checkpoint]
     private var chain: ChainCheck
@@ -23,9 +23,9 @@ struct FileCheck {
     private var hasEnded = false
 
     /// - Parameter lateSignatures: from the first lines of other files, by the last line that each signs.
-    init(file: String, key: PublicKey, known: [KnownHead] = [], lateSignatures: [Int: Checkpoint] = [:]) {
+    init(file: String, keys: [PublicKey], known: [KnownHead] = [], lateSignatures: [Int: Checkpoint] = [:]) {
         self.file = file
-        self.key = key
+        self.keys = keys
         self.known = Dictionary(grouping: known, by: \.head.lines)
         self.lateSignatures = lateSignatures
         chain = ChainCheck(file: file)
@@ -35,7 +35,7 @@ struct FileCheck {
     var findings: [JournalFinding] { chain.findings + notes }
     var unsignedLines: Int { chain.lines - signedThrough }
     var head: JournalHead? { chain.hash.map { JournalHead(file: file, lines: chain.lines, hash: $0) } }
-    /// Whether the key signed the first line, and nothing is wrong with any line.
+    /// Whether one of the keys signed the first line, and nothing is wrong with any line.
     var isAuthentic: Bool { checkpoints > 0 && !findings.contains { $0.level == .problem } }
 
     /// - Parameter progress: called from time to time with the number of lines.
@@ -85,7 +85,7 @@ struct FileCheck {
     private mutating func check(late signature: Checkpoint) {
         guard chain.findings.count == settled, !chain.hasSuspect else { return }
         do throws(EvidenceError) {
-            try signature.verify(unsigned, of: file, by: key)
+            try signature.verify(unsigned, of: file, by: keys)
         } catch {
             return chain.report(chain.lines, "has a signature in a later file, which \(error)")
         }
@@ -119,7 +119,7 @@ struct FileCheck {
                 throw EvidenceError(
                     "signs the lines starting at \(checkpoint.from) instead of those since the last checkpoint")
             }
-            try checkpoint.verify(unsigned, of: file, by: key)
+            try checkpoint.verify(unsigned, of: file, by: keys)
         } catch {
             chain.report(line.number, error.description)
         }
@@ -151,9 +151,9 @@ extension JournalLine {
 }
 
 extension Checkpoint {
-    /// Verifies that `key` signed the hashes of exactly these lines.
+    /// Verifies that one of the keys signed the hashes of exactly these lines.
     func verify(
-        _ hashes: some Sequence<LineHash>, of file: String, by key: PublicKey
+        _ hashes: some Sequence<LineHash>, of file: String, by keys: [PublicKey]
     ) throws(EvidenceError) {
         let signature: Signature
         do throws(SSHSignatureError) {
@@ -161,9 +161,7 @@ extension Checkpoint {
         } catch {
             throw EvidenceError("has no valid signature: \(error)")
         }
-        guard signature.key == key else {
-            throw EvidenceError("is signed with \(signature.key) instead of \(key)")
-        }
+        if let problem = signature.problem(asNoneOf: keys) { throw EvidenceError(problem) }
         let statement = statement(hashes, of: file)
         do throws(SSHSignatureError) {
             _ = try signature.verify(Array(statement.utf8), namespace: Self.namespace)
@@ -171,5 +169,12 @@ extension Checkpoint {
             throw EvidenceError(
                 "does not sign the lines before it, starting at line \(from): they were rewritten without the key")
         }
+    }
+}
+
+extension Signature {
+    /// Nil if it names one of the keys.
+    func problem(asNoneOf keys: [PublicKey]) -> String? {
+        keys.contains(key) ? nil : "is signed with \(key) instead of \(keys.map { "\($0)" }.joined(separator: " or "))"
     }
 }

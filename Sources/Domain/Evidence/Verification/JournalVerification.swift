@@ -28,6 +28,13 @@ extension JournalFolder {
     public func verify(
         key: PublicKey, known: [KnownHead] = [], since: Timestamp? = nil, progress: (Int) -> Void = { _ in }
     ) throws(EvidenceError) -> JournalVerification {
+        try verify(keys: [key], known: known, since: since, progress: progress)
+    }
+
+    /// The same for an installation whose key was rotated. Each of the keys is trusted for every line.
+    package func verify(
+        keys: [PublicKey], known: [KnownHead] = [], since: Timestamp? = nil, progress: (Int) -> Void = { _ in }
+    ) throws(EvidenceError) -> JournalVerification {
         let files = try files()
         var known = known
         var openings: [String: Opening] = [:]
@@ -43,7 +50,7 @@ extension JournalFolder {
         var removal: (through: String, by: String)?
         for file in files {
             var check = FileCheck(
-                file: file, key: key, known: byFile[file] ?? [], lateSignatures: lateSignatures[file] ?? [:])
+                file: file, keys: keys, known: byFile[file] ?? [], lateSignatures: lateSignatures[file] ?? [:])
             let before = result.lines
             try check.read(from: self) { progress(before + $0) }
             result.add(check)

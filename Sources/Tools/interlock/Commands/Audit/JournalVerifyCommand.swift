@@ -6,6 +6,7 @@ import InterlockReports
 import KubeClient
 import KubeCore
 import SSHSignature
+import Text
 
 struct JournalVerifyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -33,8 +34,10 @@ struct JournalVerifyCommand: AsyncParsableCommand {
 
     @OptionGroup var folder: JournalFolderArgument
 
-    @Option(help: ArgumentHelp("File with the public key.", valueName: "file"), completion: .file())
-    var key: String
+    @Option(
+        help: ArgumentHelp("File with public keys, one per line. Repeat it after a rotation.", valueName: "file"),
+        completion: .file())
+    var key: [String]
 
     @Option(
         help: ArgumentHelp(
@@ -54,10 +57,10 @@ struct JournalVerifyCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let key = try publicKey()
+        let keys: [PublicKey] = try key.flatMap(publicKeys)
         var isDirectory = false
         if FileManager.default.fileExists(atPath: folder.folder, isDirectory: &isDirectory), !isDirectory {
-            return try verifyExport(at: folder.folder, key: key)
+            return try verifyExport(at: folder.folder, keys: keys)
         }
         let memory = remember.map(JournalMemory.init(path:))
         var known = try memory?.heads() ?? []
@@ -69,7 +72,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         }
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         let result = try JournalFolderArgument.explaining {
-            try folder.journal.verify(key: key, known: known, since: since?.time) { lines in
+            try folder.journal.verify(keys: keys, known: known, since: since?.time) { lines in
                 terminal.progress("\(lines) lines verified")
             }
         }
@@ -98,7 +101,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         guard result.checkpoints > 0 else {
             throw CommandExit.error("no line is signed yet; the controller signs once a minute")
         }
-        terminal.line(terminal.styled("The journal matches what \(key.fingerprint) signed.", .green))
+        terminal.line(terminal.styled("The journal matches what \(Self.fingerprints(of: keys)) signed.", .green))
         if !cluster, known.isEmpty {
             terminal.line("This check cannot detect a truncated journal; use --cluster or --remember.")
         }
@@ -109,7 +112,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         Terminal.writeError("interlock: warning: \(warning)")
     }
 
-    private func verifyExport(at path: String, key: PublicKey) throws {
+    private func verifyExport(at path: String, keys: [PublicKey]) throws {
         guard !cluster, remember == nil, since == nil else {
             throw ValidationError("--cluster, --remember and --since apply to a journal directory, not to an export")
         }
@@ -119,7 +122,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         let bytes = try JournalFolderArgument.explaining { try LocalFile.read(path, limit: 1 << 30) }
         let result: ArchiveVerification
         do throws(EvidenceError) {
-            result = try ArchiveVerification(of: bytes, key: key)
+            result = try ArchiveVerification(of: bytes, keys: keys)
         } catch {
             throw CommandExit.error("\(printable(path)) \(error)")
         }
@@ -127,7 +130,7 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         show(result.findings, on: terminal)
         terminal.line("Audit events: \(result.events). Files: \(result.files).")
         guard result.isIntact else { throw CommandExit.error("the export contains files that cannot be trusted") }
-        terminal.line(terminal.styled("Every file matches what \(key.fingerprint) signed.", .green))
+        terminal.line(terminal.styled("Every file matches what \(Self.fingerprints(of: keys)) signed.", .green))
         terminal.line("An export cannot show that no event was omitted.")
     }
 
@@ -137,12 +140,21 @@ struct JournalVerifyCommand: AsyncParsableCommand {
         }
     }
 
-    private func publicKey() throws -> PublicKey {
-        let text = try UserFile.text(of: key)
-        do throws(SSHSignatureError) {
-            return try PublicKey(openSSH: text)
-        } catch {
-            throw CommandExit.error("\(printable(key)): \(error)")
+    private static func fingerprints(of keys: [PublicKey]) -> String {
+        keys.map(\.fingerprint).joined(separator: " or ")
+    }
+
+    private func publicKeys(in path: String) throws -> [PublicKey] {
+        let text: String = try UserFile.text(of: path)
+        let lines: [String] = text.split(whereSeparator: \.isNewline).map { String($0).withoutOuterSpace }
+            .filter { !$0.isEmpty && !$0.hasPrefix("#") }
+        // The error for an empty file or a private key is about the whole text.
+        return try (lines.isEmpty || text.contains("-----BEGIN") ? [text] : lines).map { line in
+            do throws(SSHSignatureError) {
+                return try PublicKey(openSSH: line)
+            } catch {
+                throw CommandExit.error("\(printable(path)): \(error)")
+            }
         }
     }
 }
