@@ -8,8 +8,8 @@ struct ApproveCommand: AsyncParsableCommand {
         abstract: "Approve the plan of a task, pool or agent.",
         discussion: """
             Shows the plan, asks for confirmation, and writes your approval to the object. The approval applies only \
-            to this plan: it becomes invalid if the change, its price or the policies change. You can approve only as \
-            yourself.
+            to this plan: it becomes invalid if the change differs, its price rises or other rules apply. You can \
+            approve only as yourself.
 
               interlock pending --mine     # changes that you can approve
               interlock approve triple-h100 -n shop -m "INC-4211, agreed in the incident channel"
