@@ -5272,17 +5272,23 @@ spec:
                     - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
                       message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                   circuitBreaker:
-                    description: Circuit breaker that pauses an agent whose tasks fail.
+                    description: Circuit breaker that restricts an agent whose tasks fail, or whose writes are followed by regressions.
                     type: object
                     properties:
                       failures:
-                        description: Number of failed tasks of one agent within the window that opens the breaker. From 1 to 256.
+                        description: Number of failed tasks of one agent within the window that opens the breaker. During the cooldown, Interlock admits no task of the agent. Then it admits one task at a time, until one succeeds. From 1 to 256.
                         type: integer
                         format: int64
                         minimum: 1
                         maximum: 256
+                      regressions:
+                        description: Number of regressions after one agent's direct writes within the window that opens the breaker. During the cooldown, its changes to objects other than pools and agents require approval, unless they revert its own. From 1 to 20.
+                        type: integer
+                        format: int64
+                        minimum: 1
+                        maximum: 20
                       window:
-                        description: 'How long a failure counts. Default: 1h.'
+                        description: 'How long a failure or a regression counts. Default: 1h.'
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
@@ -5290,15 +5296,16 @@ spec:
                           message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 1h
                       cooldown:
-                        description: 'How long Interlock admits no task of the agent after the breaker opened. Then it admits one task at a time, until one succeeds. Default: 30m.'
+                        description: 'How long the breaker stays open. Default: 30m.'
                         type: string
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: self.matches('^[0-9]{1,9}(d|h|ms|m|s)([0-9]{1,9}(h|ms|m|s))*$')
                           message: must be a duration in whole numbers of d, h, m, s or ms without spaces, such as 30s, 1h30m or 7d
                         default: 30m
-                    required:
-                    - failures
+                    x-kubernetes-validations:
+                    - rule: has(self.failures) || has(self.regressions)
+                      message: set failures, regressions or both
                   escalateTo:
                     description: Destination for notifications, if the policy's own escalateTo is not set.
                     type: object
@@ -12592,7 +12599,7 @@ spec:
                       type: string
                       format: date-time
                     until:
-                      description: Interlock admits no task of the agent before this time. Then it admits one task at a time.
+                      description: End of the cooldown. After failed tasks, Interlock then admits one task at a time.
                       type: string
                       format: date-time
                     closedAt:
@@ -12604,6 +12611,77 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - policy
+              regressions:
+                description: "Workloads that began to fail after the agent's direct writes, latest first. Maximum: 20 entries."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    at:
+                      description: When Interlock found the regression.
+                      type: string
+                      format: date-time
+                    namespace:
+                      description: Namespace of the workload.
+                      type: string
+                    kind:
+                      description: Kind of the workload, or of the first of several.
+                      type: string
+                      maxLength: 317
+                    name:
+                      description: Name of that workload.
+                      type: string
+                    user:
+                      description: User who sent the latest of the writes.
+                      type: string
+                    writes:
+                      description: IDs of the writes that preceded it, the latest first.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                    message:
+                      description: What fails, and after which change.
+                      type: string
+                    policies:
+                      description: Policies that matched the writes.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
+                    breakers:
+                      description: Circuit breakers that this regression opened.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          policy:
+                            description: Policy that defines the circuit breaker.
+                            type: string
+                          openedAt:
+                            description: When the last failure opened the breaker.
+                            type: string
+                            format: date-time
+                          until:
+                            description: End of the cooldown. After failed tasks, Interlock then admits one task at a time.
+                            type: string
+                            format: date-time
+                          closedAt:
+                            description: When a task succeeded again. Earlier failures no longer count.
+                            type: string
+                            format: date-time
+                        required:
+                        - policy
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - at
+                  - namespace
+                  - kind
+                  - name
+                  - user
+                  - message
+                maxItems: 20
+                x-kubernetes-list-type: atomic
               conditions:
                 description: 'Conditions: Ready, Reconciling, Stalled, OutOfBounds, BreakGlass, CircuitBreakerOpen, FlagsOff, EndpointsFailing.'
                 type: array
@@ -15432,6 +15510,191 @@ spec:
                 x-kubernetes-list-type: atomic
               droppedUntil:
                 description: Time of the latest verdict that was dropped because the record was full.
+                type: string
+                format: date-time
+              writes:
+                description: 'Direct writes that passed, the latest first. Maximum: 400 entries.'
+                type: array
+                items:
+                  type: object
+                  properties:
+                    id:
+                      description: Identifies the write for interlock rollback.
+                      type: string
+                    at:
+                      description: When the write arrived.
+                      type: string
+                      format: date-time
+                    user:
+                      description: User who sent the write.
+                      type: string
+                    agent:
+                      description: AgentConfig of that user.
+                      type: string
+                    verb:
+                      description: What the write does to its target.
+                      type: string
+                      enum:
+                      - Create
+                      - Update
+                      - Delete
+                      - Connect
+                    apiVersion:
+                      description: API version of the target.
+                      type: string
+                    kind:
+                      description: Kind of the target.
+                      type: string
+                      maxLength: 317
+                    name:
+                      description: Name of the target.
+                      type: string
+                    uidDigest:
+                      description: Digest of the target's UID.
+                      type: string
+                    summary:
+                      description: What the write does, and what it costs.
+                      type: string
+                    operation:
+                      description: Action under which status.counts has the write.
+                      type: string
+                    allowedBy:
+                      description: The policy, approval, grant or audit that let it pass, for people.
+                      type: string
+                    unconfirmed:
+                      description: True if Interlock could not see whether the write was stored.
+                      type: boolean
+                    fields:
+                      description: Fields that an update changed.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          path:
+                            description: JSON pointer to the field. A step such as [name=web] selects a list element.
+                            type: string
+                          from:
+                            description: Value before the write. Omitted if the field is new.
+                            x-kubernetes-preserve-unknown-fields: true
+                          to:
+                            description: Value after the write. Omitted if the write removed the field.
+                            x-kubernetes-preserve-unknown-fields: true
+                          position:
+                            description: 'For a removed list element: its previous index.'
+                            type: integer
+                            format: int64
+                          hidden:
+                            description: True if from and to have placeholders for values that can be secret.
+                            type: boolean
+                        required:
+                        - path
+                      x-kubernetes-list-type: atomic
+                    sealed:
+                      description: Previous values of the hidden fields, encrypted. Its format is internal.
+                      type: string
+                    contentDigest:
+                      description: 'For a creation: shows whether the object has changed since.'
+                      type: string
+                    omission:
+                      description: Why the write cannot be rolled back.
+                      type: string
+                    observation:
+                      description: What happened to the affected workloads after the write.
+                      type: object
+                      properties:
+                        result:
+                          description: Outcome of the comparison.
+                          type: string
+                          enum:
+                          - Observing
+                          - NoRegression
+                          - Regressed
+                          - NotReady
+                          - Superseded
+                          - Unknown
+                        message:
+                          description: What Interlock saw, for people.
+                          type: string
+                        policies:
+                          description: Policies that matched the write.
+                          type: array
+                          items:
+                            type: string
+                          x-kubernetes-list-type: atomic
+                        aspects:
+                          description: Parts of the pod template that the write changed.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - Template
+                            - Program
+                            - ChangedProbe
+                            - NewProbe
+                            - Placement
+                          x-kubernetes-list-type: atomic
+                        selector:
+                          description: 'For a Service: its selector before the write.'
+                          type: object
+                          additionalProperties:
+                            type: string
+                        workloads:
+                          description: 'Workloads that are being observed, as they were before the write. Maximum: 20 entries.'
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              kind:
+                                description: Kind of the workload.
+                                type: string
+                                maxLength: 317
+                              name:
+                                description: Name of the workload.
+                                type: string
+                              ready:
+                                description: Pods that were ready.
+                                type: integer
+                                format: int64
+                              failing:
+                                description: Pods that were missing, not ready or restarting.
+                                type: integer
+                                format: int64
+                              startSeconds:
+                                description: How long its pods had taken to become ready.
+                                type: integer
+                                format: int64
+                              template:
+                                description: Digest of the pod spec after the write.
+                                type: string
+                            required:
+                            - kind
+                            - name
+                            - ready
+                            - failing
+                            - template
+                          maxItems: 20
+                          x-kubernetes-list-type: atomic
+                        measured:
+                          description: True once the pods from before the write have been read.
+                          type: boolean
+                      required:
+                      - result
+                  required:
+                  - id
+                  - at
+                  - user
+                  - agent
+                  - verb
+                  - apiVersion
+                  - kind
+                  - name
+                  - summary
+                  - operation
+                  - allowedBy
+                maxItems: 400
+                x-kubernetes-list-type: atomic
+              writesDroppedUntil:
+                description: Time of the latest write that was dropped from writes.
                 type: string
                 format: date-time
             description: Observed state. Only the controller writes it.

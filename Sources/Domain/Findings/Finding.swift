@@ -29,6 +29,7 @@ package enum Finding: Sendable, Hashable {
 
     case highImpact(impact: Impact)
     case leaseRenewedTooLong(since: Timestamp, limit: DurationString, policy: String)
+    case circuitBreakerOpen(policy: String, until: Timestamp)
 
     // MARK: Names and required fields
 

@@ -39,6 +39,8 @@ package struct FindingSentence: Sendable {
             "no matching policy lists approvers, so a change with \(impact.rawValue) impact requires approval from someone other than the requester"
         case .leaseRenewedTooLong(let since, let limit, let policy):
             "this lease extends a lease that began at \(since), and together they exceed the limit of \(limit) set by bounds.maxLease of policy \(policy), so it requires approval from someone other than the requester"
+        case .circuitBreakerOpen(let policy, let until):
+            "workloads began to fail after the agent's recent writes, so the circuit breaker of policy \(policy) is open until \(until), and only reverts of its own changes pass without approval"
 
         case .nameDenied(let name, let alias, let target, let isWarmPool):
             subject(name, of: target, isWarmPool) + part(alias) { ", which is \($0)," } + " is denied by \(bound)"

@@ -30,9 +30,9 @@ extension PlanSummary.Rule {
     private init(_ verdict: RuleVerdict, isEnforced: Bool, impact: Impact) {
         self.init(
             name: verdict.name.description, policy: verdict.policy, decision: verdict.decision, isEnforced: isEnforced,
-            text: verdict.kind == .highImpact && impact >= .high
+            text: verdict.isExplained(by: impact)
                 ? "a change with High or Destructive impact requires approval from someone other than the requester, and no policy lists approvers"
                 : verdict.message,
-            facts: verdict.kind == .highImpact && impact >= .high ? ["the impact is \(impact.rawValue)"] : [])
+            facts: verdict.isExplained(by: impact) ? ["the impact is \(impact.rawValue)"] : [])
     }
 }

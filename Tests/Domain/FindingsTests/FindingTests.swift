@@ -33,6 +33,7 @@ struct FindingTests {
             approvers: "the approval of group on-call", condition: "true", cause: nil, isBroken: false, machine: nil),
         .highImpact(impact: .high),
         .leaseRenewedTooLong(since: time, limit: .hours(6), policy: "limits"),
+        .circuitBreakerOpen(policy: "limits", until: time),
         .nameDenied(name: "nvidia-a100", alias: "a100", target: "GPUNodePool h100", isWarmPool: true),
         .nameNotAllowed(
             name: "nvidia-a100", allowed: ["a", "b"], omitted: 2, target: "GPUNodePool h100", isWarmPool: true),

@@ -12,6 +12,13 @@ extension FullObjects {
           batch: b
           droppedUntil: "2026-11-20T10:08:59Z"
           counts: [{day: "2026-11-21", user: bot, namespace: shop, action: Scale, outcome: Denied, audited: true, count: 2}]
+          writesDroppedUntil: "2026-11-20T10:08:59Z"
+          writes:
+          - {id: w, at: "2026-11-21T10:08:59Z", user: bot, agent: helper, verb: Delete, apiVersion: apps/v1, kind: Deployment.apps, name: web,
+             uidDigest: d, summary: s, operation: Scale, allowedBy: policy p, unconfirmed: true, sealed: s, contentDigest: d, omission: why,
+             fields: [{path: /spec/replicas, from: 1, to: 2, position: 1, hidden: true}],
+             observation: {result: Regressed, message: m, policies: [p], aspects: [Program], selector: {app: web}, measured: true,
+               workloads: [{kind: Deployment.apps, name: web, ready: 2, failing: 1, startSeconds: 3, template: d}]}}
           groups:
           - id: i
             source: Task

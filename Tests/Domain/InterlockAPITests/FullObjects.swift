@@ -409,7 +409,7 @@ enum FullObjects {
             validFor: 10m
             reviewWithin: 12h
           escalateTo: {webhook: {url: "https://example.com/hook", urlFrom: {file: hook}, format: Slack}, after: 5m}
-          autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, window: 2h, cooldown: 20m},
+          autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, regressions: 2, window: 2h, cooldown: 20m},
             maxOpenTasks: 20, maxRequestsPerMinute: 30,
             escalateTo: {webhook: {url: "https://example.com/agents", urlFrom: {file: agents}, format: Slack}, after: 5m}}
           verification:
@@ -569,6 +569,9 @@ enum FullObjects {
              endedAt: "2026-11-21T10:09:59Z", failed: true}
           breakers:
           - {policy: gpu-guard, openedAt: "2026-11-21T10:09:59Z", until: "2026-11-21T10:39:59Z", closedAt: "2026-11-21T10:42:59Z"}
+          regressions:
+          - {at: "2026-11-21T10:09:59Z", namespace: shop, kind: Deployment.apps, name: web, user: bot, writes: [w], message: m, policies: [p],
+             breakers: [{policy: p, openedAt: "2026-11-21T10:09:59Z", until: "2026-11-21T10:39:59Z", closedAt: "2026-11-21T10:42:59Z"}]}
         \(decided)
 
         """

@@ -21,6 +21,7 @@ public struct AgentConfigStatus: SchemaObject {
     public var breakGlass: [BreakGlassRecord] = []
     public var sessions: [AgentSession] = []
     public var breakers: [OpenBreaker] = []
+    package var regressions: [Regression] = []
     public var conditions: [Condition] = []
 
     public init() {}
@@ -60,6 +61,9 @@ public struct AgentConfigStatus: SchemaObject {
             .maximumItems(AgentSession.maximumKept)),
         .collection(
             "breakers", \.breakers, "Circuit breakers that failed tasks opened.", .itemsByKey(["policy"])),
+        .collection(
+            "regressions", \.regressions, "Workloads that began to fail after the agent's direct writes, latest first.",
+            .maximumItems(Regression.maximumKept), .atomicItems),
         .collection(
             "conditions", \.conditions,
             "Conditions: Ready, Reconciling, Stalled, OutOfBounds, BreakGlass, CircuitBreakerOpen, FlagsOff, EndpointsFailing.",

@@ -1,6 +1,6 @@
 import KubeCore
 
-/// The circuit breaker of one policy, opened by failed tasks of an agent.
+/// The circuit breaker of one policy, opened by failed tasks of an agent, or by regressions after its writes.
 public struct OpenBreaker: SchemaObject {
     public var policy = ""
     public var openedAt: Timestamp?
@@ -14,7 +14,7 @@ public struct OpenBreaker: SchemaObject {
         .optional("openedAt", \.openedAt, "When the last failure opened the breaker."),
         .optional(
             "until", \.until,
-            "Interlock admits no task of the agent before this time. Then it admits one task at a time."),
+            "End of the cooldown. After failed tasks, Interlock then admits one task at a time."),
         .optional("closedAt", \.closedAt, "When a task succeeded again. Earlier failures no longer count."),
     ]
 }

@@ -41,15 +41,18 @@ public struct Autonomy: SchemaObject {
             "A change fails if its target is not ready after this time. A longer timeout in the task does not extend it."
         ),
         .optional(
-            "circuitBreaker", \.circuitBreaker, "Circuit breaker that pauses an agent whose tasks fail."),
+            "circuitBreaker", \.circuitBreaker,
+            "Circuit breaker that restricts an agent whose tasks fail, or whose writes are followed by regressions."),
         .optional(
             "escalateTo", \.escalateTo, "Destination for notifications, if the policy's own escalateTo is not set."),
     ]
 }
 
-/// When an agent with failing tasks has to pause.
+/// When an agent with failing tasks or regressions is restricted.
 public struct CircuitBreaker: SchemaObject {
+    /// Zero if the breaker does not count failed tasks.
     public var failures = 0
+    package var regressions: Int?
     public var window = DurationString.hours(1)
     public var cooldown = DurationString.minutes(30)
 
@@ -59,14 +62,26 @@ public struct CircuitBreaker: SchemaObject {
         (self.failures, self.window, self.cooldown) = (failures, window, cooldown)
     }
 
+    /// Nil if the breaker counts only regressions.
+    package var failedTasks: Int? {
+        get { failures == 0 && regressions != nil ? nil : failures }
+        set { failures = newValue ?? 0 }
+    }
+
     public static let fields: [Field<Self>] = [
-        .required(
-            "failures", \.failures, "Number of failed tasks of one agent within the window that opens the breaker.",
+        .optional(
+            "failures", \.failedTasks,
+            "Number of failed tasks of one agent within the window that opens the breaker. During the cooldown, Interlock admits no task of the agent. Then it admits one task at a time, until one succeeds.",
             .minimum(1), .maximum(AgentSession.maximumKept / 2)),
-        .defaulted("window", \.window, to: .hours(1), "How long a failure counts."),
-        .defaulted(
-            "cooldown", \.cooldown, to: .minutes(30),
-            "How long Interlock admits no task of the agent after the breaker opened. Then it admits one task at a time, until one succeeds."
-        ),
+        .optional(
+            "regressions", \.regressions,
+            "Number of regressions after one agent's direct writes within the window that opens the breaker. During the cooldown, its changes to objects other than pools and agents require approval, unless they revert its own.",
+            .minimum(1), .maximum(Regression.maximumKept)),
+        .defaulted("window", \.window, to: .hours(1), "How long a failure or a regression counts."),
+        .defaulted("cooldown", \.cooldown, to: .minutes(30), "How long the breaker stays open."),
+    ]
+
+    public static let rules: [SchemaRule] = [
+        SchemaRule("has(self.failures) || has(self.regressions)", message: "set failures, regressions or both")
     ]
 }

@@ -139,6 +139,8 @@ package enum ConditionReason {
     package static let leaseEnding = "LeaseEnding"
     /// `CircuitBreakerOpen`: the agent's tasks keep failing.
     package static let tasksFail = "TasksFail"
+    /// `CircuitBreakerOpen`: workloads keep failing after the agent's direct writes.
+    package static let regressions: String = "Regressions"
     /// `Idle`: the pool's GPUs are not in use.
     package static let unused = "Unused"
     /// `EndpointsFailing`: all endpoints of the agent's model are failing.

@@ -26,7 +26,7 @@ public enum ConditionType {
     public static let nodesHeld = "NodesHeld"
     /// On a pool or a task: a lease ends soon.
     public static let leaseEnding = "LeaseEnding"
-    /// On an agent: its tasks keep failing.
+    /// On an agent: its tasks keep failing, or workloads do after its direct writes.
     public static let circuitBreakerOpen = "CircuitBreakerOpen"
     /// On an agent: its dangerous features are off.
     public static let flagsOff = "FlagsOff"

@@ -1,7 +1,9 @@
 /// The reasons of events about agents, policies, schedules and the controller itself.
 extension EventReason {
-    /// Warning on an agent: enough of its tasks failed that a policy's circuit breaker opened.
+    /// Warning on an agent: failed tasks or regressions have opened a policy's circuit breaker.
     package static let circuitBreakerOpen: String = "CircuitBreakerOpen"
+    /// Warning on a workload: its pods began to fail after a direct write. The message has the command for a rollback.
+    package static let regressed: String = "Regressed"
     /// Normal on an agent: a user changed one of its feature flags.
     package static let flagChanged: String = "FlagChanged"
     /// Warning on an agent: someone changed or deleted the agent's ConfigMap, and Interlock restored it.

@@ -39,12 +39,17 @@ package struct VerdictRecordStatus: SchemaObject {
     package static let maximumGroups: Int = 300
     /// Of all groups together. It is a third of what etcd accepts for one object.
     package static let maximumBytes: Int = 524_288
+    package static let maximumWrites: Int = 400
+    /// Of all writes together.
+    package static let maximumWriteBytes: Int = 393_216
 
     package var updatedAt: Timestamp?
     package var batch: String?
     package var counts: [WriteCount] = []
     package var groups: [VerdictGroup] = []
     package var droppedUntil: Timestamp?
+    package var writes: [RecordedWrite] = []
+    package var writesDroppedUntil: Timestamp?
 
     package init() {}
 
@@ -59,5 +64,10 @@ package struct VerdictRecordStatus: SchemaObject {
             .atomicItems),
         .optional(
             "droppedUntil", \.droppedUntil, "Time of the latest verdict that was dropped because the record was full."),
+        .collection(
+            "writes", \.writes, "Direct writes that passed, the latest first.", .maximumItems(maximumWrites),
+            .atomicItems),
+        .optional(
+            "writesDroppedUntil", \.writesDroppedUntil, "Time of the latest write that was dropped from writes."),
     ]
 }

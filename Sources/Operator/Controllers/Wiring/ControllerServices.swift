@@ -36,7 +36,7 @@ struct ControllerServices: Sendable {
     }
 
     var admission: AdmissionService {
-        AdmissionService(context: context, approvals: approvals, lock: lock, denials: denials)
+        AdmissionService(context: context, approvals: approvals, lock: lock, denials: denials, writes: writeLog)
     }
 
     var ledgers: Ledgers {

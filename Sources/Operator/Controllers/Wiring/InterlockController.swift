@@ -26,6 +26,7 @@ public final class InterlockController: Service {
     let workloads: WorkloadWatcher
     let journal: Journal?
     private let verdicts: VerdictRecorder?
+    let observer: WriteObserver?
     let now: @Sendable () -> Timestamp
     private let traces: TraceExporter?
     /// Takes the spans of agents; fails if it cannot listen. Runs beside the controller.
@@ -120,6 +121,7 @@ public final class InterlockController: Service {
                 namespace: configuration.namespace, stuck: { [weak health] in health?.stuck ?? [] }),
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
         services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
+        observer = context.verdicts.map { [services] in WriteObserver($0, services: services, leadership: leadership) }
         writes = WriteEndpoint(
             services: services, own: reading.client, leadership: leadership, health: health,
             configuration: configuration, clock: ContinuousClock())
@@ -193,6 +195,7 @@ public final class InterlockController: Service {
             }
             if let traces { group.addTask { await traces.run() } }
             group.addTask { await self.writes.run() }
+            if let observer { group.addTask { await observer.run() } }
             for controller in controllers.all { group.addTask { await controller.run() } }
         }
         recording?.cancel()

@@ -164,9 +164,7 @@ final class WriteEndpoint: Sendable {
     func judge(through client: (any ClusterClient)?) -> WriteJudge {
         var services = services
         if let client { services.context.use(client) }
-        return WriteJudge(
-            pipeline: services.pipeline, log: services.writeLog, clock: clock
-        ) {
+        return WriteJudge(pipeline: services.pipeline, clock: clock) {
             [console = configuration.escalations.console] key in
             console?.link(
                 to: ObjectReference(

@@ -296,6 +296,8 @@ package struct AgentOnboarding: Sendable {
                 \(place)
                 users: [\(quotedUser)]
               \(maxGPUs.map { "bounds: {maxGPUs: \($0)}" } ?? "# bounds: {maxGPUs: 16}")
+              # If workloads begin to fail after its writes three times in an hour, the agent needs approval for 30 minutes.
+              autonomy: {circuitBreaker: {regressions: 3, window: 1h, cooldown: 30m}}
             \(allowsNothing ? "  allow:" : actions)
               # Every change to these kinds requires approval. Writes to kinds that no entry applies to are denied.
               - {kinds: [\(others.joined(separator: ", "))]}\(charts)\(accounts)

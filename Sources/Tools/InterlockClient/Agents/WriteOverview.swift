@@ -27,6 +27,7 @@ package struct WriteOverview: Sendable {
     }
 
     package let days: Int
+    package let records: [VerdictRecord]
     package let all: Group
     /// The latest first, with their repeats grouped.
     package let entries: [RecordedVerdicts.Entry]
@@ -39,6 +40,7 @@ package struct WriteOverview: Sendable {
     /// - Parameter days: with today.
     package init(of verdicts: RecordedVerdicts, days: Int) {
         self.days = days
+        records = verdicts.records
         all = Group(name: "", counts: verdicts.counts)
         entries = verdicts.entries.filter { $0.group.source == .write }
         isIncomplete = verdicts.lacksNamespaces

@@ -80,7 +80,9 @@ enum RestoreAction: Sendable, Hashable {
         guard isSame || content.isFromManifest || content.merged == content.admitted else {
             return differing(content.admitted, content.merged)
         }
-        let hasHistory = ["overlays", "breakGlass", "breakers"].contains { status[$0]?.arrayValue?.isEmpty == false }
+        let hasHistory = ["overlays", "breakGlass", "breakers", "regressions"].contains {
+            status[$0]?.arrayValue?.isEmpty == false
+        }
         guard !hasHistory, (status["base"] ?? status["admitted"]).map(content.leadsToAdmitted) ?? true else {
             return .skip("this cluster has admitted other changes to it; request what it lacks with a task")
         }

@@ -4,7 +4,7 @@ import JSON
 import KubeCore
 import Text
 
-/// The decisions in tasks, pools and agents, and in the record of verdicts.
+/// The decisions in tasks, pools and agents and in the record of verdicts, and the direct writes that passed.
 package struct History: Sendable {
     package struct Filter: Sendable {
         package var since: Timestamp
@@ -12,6 +12,20 @@ package struct History: Sendable {
         package var until: Timestamp?
         /// A user name, the principal of a signature, or a person from the identities of a policy.
         package var by: String?
+        /// These two select direct writes, and exclude all decisions.
+        package var agent: String?
+        package var object: WorkloadAddress?
+
+        package var isOnlyForWrites: Bool { agent != nil || object != nil }
+
+        var writes: PassedWrites.Filter {
+            var filter = PassedWrites.Filter(since: since)
+            filter.until = until
+            filter.user = by
+            filter.agent = agent
+            filter.object = object
+            return filter
+        }
 
         package init(since: Timestamp, until: Timestamp? = nil, by: String? = nil) {
             (self.since, self.until, self.by) = (since, until, by)
@@ -36,11 +50,15 @@ package struct History: Sendable {
     package internal(set) var gaps: [Gap] = []
     /// The users with decisions in the period that `filter.by` excludes.
     package private(set) var otherUsers: Set<String> = []
+    package internal(set) var writes: PassedWrites
     private var found: [HistoryEntry] = []
     /// All decisions so far, also those outside of the filter.
     private var known: [ObjectKey: [(by: String, digest: String)]] = [:]
 
-    init(_ filter: Filter) { self.filter = filter }
+    init(_ filter: Filter) {
+        self.filter = filter
+        writes = PassedWrites([], matching: filter.writes)
+    }
 
     /// Newest first.
     package var entries: [HistoryEntry] {
@@ -90,6 +108,10 @@ extension ClusterSession {
     /// - Parameter namespaces: the empty name stands for all.
     package func history(in namespaces: [String], matching filter: History.Filter) async throws -> History {
         var history = History(filter)
+        guard !filter.isOnlyForWrites else {
+            history.writes = try await passedWrites(in: namespaces, matching: filter.writes)
+            return history
+        }
         var failures: [any Error] = []
         for namespace in namespaces {
             for kind in PendingList.kinds {
@@ -109,6 +131,7 @@ extension ClusterSession {
         }
         let (records, gaps) = try await verdictRecords(in: namespaces)
         for record in records { history.add(record) }
+        history.writes = PassedWrites(records, unreadable: gaps, matching: filter.writes)
         history.gaps += gaps.map {
             History.Gap(kind: VerdictRecord.kind.kind, namespace: $0.namespace, reason: $0.reason)
         }

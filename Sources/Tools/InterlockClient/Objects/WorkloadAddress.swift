@@ -35,6 +35,10 @@ package struct WorkloadAddress: Sendable {
         [target.name.lowercased(), target.usualPlural].contains { $0 == kind || "\($0).\(target.group)" == kind }
     }
 
+    func names(_ target: TargetKind, _ targetName: String, in place: String) -> Bool {
+        names(target) && targetName == name && (namespace ?? place) == place
+    }
+
     /// The verdicts on changes to the object, the latest first.
     package func entries(in verdicts: RecordedVerdicts) -> [RecordedVerdicts.Entry] {
         verdicts.entries.compactMap { entry -> RecordedVerdicts.Entry? in

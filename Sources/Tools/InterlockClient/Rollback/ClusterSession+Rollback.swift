@@ -1,4 +1,5 @@
 import ClusterAccess
+import Gate
 import InterlockAPI
 import JSON
 import KubeClient
@@ -27,7 +28,7 @@ extension ClusterSession {
         guard !task.spec.isAppliedByRequester else {
             throw ClientError(
                 .conflict,
-                "the requester of \(title) wrote the objects directly, so Interlock has no previous values; use kubectl rollout undo or helm rollback"
+                "the requester of \(title) wrote the objects directly; find the writes with \(Invocation.command("history")), and roll them back by their IDs"
             )
         }
         var steps: [TaskRollback] = []
@@ -68,7 +69,8 @@ extension ClusterSession {
             }
             // Tasks can take over the fields of kubectl later.
             _ = try await client.mergePatch(
-                step.kind, namespace: namespace, name: step.name, patch: patch, fieldManager: "kubectl-interlock",
+                step.kind, namespace: namespace, name: step.name, patch: patch,
+                fieldManager: WriteReversal.fieldManager,
                 fieldValidation: .strict)
         }
     }

@@ -16,7 +16,7 @@ struct ConsoleActions: Sendable {
         switch path {
         case "/answer": try await answer(form)
         case "/revoke": try await revoke(form)
-        case "/rollback": try await rollBack(form)
+        case "/rollback": try await form["writes"] == nil ? rollBack(form) : rollBackWrites(form)
         case "/rollout": try await steerRollout(form)
         case "/halt": try await halt(form)
         case "/resume": try await resume(form)
@@ -91,6 +91,28 @@ struct ConsoleActions: Sendable {
             throw ClientError(
                 .conflict, "nothing was approved: \(unverified.gap ?? "the complete diff cannot be shown")")
         }
+    }
+
+    private func rollBackWrites(_ form: [String: String]) async throws {
+        var filter = PassedWrites.Filter()
+        filter.ids = (form["writes"] ?? "").split(separator: " ").map(String.init)
+        let namespaces: [String] = (form["namespace"] ?? "").split(separator: " ").map(String.init)
+        guard !filter.ids.isEmpty, !namespaces.isEmpty, namespaces.allSatisfy(NamespaceName.isValid) else {
+            throw Self.incomplete
+        }
+        let steps: [WriteRollback] = try await session.rollback(
+            of: try await session.passedWrites(in: namespaces, matching: filter))
+        guard steps.digest == form["digest"] else {
+            throw ClientError(.conflict, "an object has changed since the page was loaded, so nothing was rolled back")
+        }
+        var failures: [(title: String, error: ClientError)] = []
+        for step in steps {
+            do { try await session.apply(step) } catch { failures.append((step.title, ClientError(error))) }
+        }
+        guard let first = failures.first else { return }
+        let others: String = failures.count < steps.count(where: \.changesObject) ? "; the others were rolled back" : ""
+        throw ClientError(
+            first.error.kind, "\(failures.map(\.title).inWords) could not be written: \(first.error.message)\(others)")
     }
 
     private func rollBack(_ form: [String: String]) async throws {

@@ -38,7 +38,9 @@ enum ConsoleRoutes {
     /// `/KIND/NAMESPACE/NAME` or `/policies/NAME`.
     private static func object(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let parts = visit.address.path.split(separator: "/").map(String.init)
+        if visit.address.path == WriteRollbackPage.path { return try await WriteRollbackPage.read(visit) }
         if parts.count == 3, parts[0] == "writes", NamespaceName.isValid(parts[1]) {
+            if let page = try await WriteRollbackPage.read(parts[2], in: parts[1], visit) { return page }
             return try await VerdictPage.read(parts[2], in: parts[1], visit)
         }
         if parts.count == 2, "/" + parts[0] == ConsoleSection.policies.path {

@@ -20,8 +20,8 @@ package struct HistoryReport {
     private static var limits: String {
         """
         This list shows what existing objects and the record of verdicts contain. It omits decisions that expired or whose \
-        plan changed before admission, and deleted tasks that have left the record. For the complete history, enable \
-        the controller's journal and run \(Invocation.command("journal show DIRECTORY")).
+        plan changed before admission, deleted tasks that have left the record, and the direct writes of the last seconds \
+        before a controller crashed. For the complete history, enable the controller's journal and run \(Invocation.command("journal show DIRECTORY")).
         """
     }
 
@@ -30,15 +30,24 @@ package struct HistoryReport {
     /// - Parameter isWide: one line for each decision, with all columns.
     package func lines(isWide: Bool, on terminal: Terminal) -> [String] {
         let entries = history.entries
-        let list = entries.isEmpty ? emptyLines(on: terminal) : rows(entries, isWide: isWide, on: terminal)
+        var lists: [[String]] = entries.isEmpty ? [] : [rows(entries, isWide: isWide, on: terminal)]
+        if !history.writes.entries.isEmpty { lists.append(writes.lines(isWide: isWide, on: terminal)) }
+        let list: [String] = lists.isEmpty ? emptyLines(on: terminal) : lists.paragraphs
         return list + [""] + terminal.paragraph(Self.limits, style: .dim)
+    }
+
+    private var writes: PassedWritesReport {
+        PassedWritesReport(passed: history.writes, showsNamespaces: showsNamespaces, now: .systemNow())
     }
 
     private func emptyLines(on terminal: Terminal) -> [String] {
         let filter = history.filter
         let place = scope.limit ?? (showsNamespaces ? "in the cluster" : "in namespace \(scope.namespaces[0])")
         let period = "since \(Self.text(filter.since))" + (filter.until.map { " and before \(Self.text($0))" } ?? "")
-        var text = "No decisions\(filter.by.map { " by \($0)" } ?? "") were found \(place) \(period) UTC."
+        let subject: String = filter.isOnlyForWrites ? "matching direct writes" : "decisions or direct writes"
+        var text = "No \(subject)\(filter.by.map { " by \($0)" } ?? "") were found \(place) \(period) UTC."
+        let agents: [String] = filter.agent == nil ? [] : history.writes.otherAgents
+        if !agents.isEmpty { text += " There are writes by \(Array(agents.prefix(10)).inWords)." }
         let others = history.otherUsers.sorted()
         if !others.isEmpty {
             let rest = others.count > 10 ? " and \(others.count - 10) more" : ""
@@ -92,7 +101,7 @@ package struct HistoryReport {
     }
 
     /// `2026-12-28 09:40`.
-    private static func text(_ time: Timestamp) -> String {
+    static func text(_ time: Timestamp) -> String {
         String("\(time)".prefix(16).map { $0 == "T" ? " " : $0 })
     }
 
@@ -101,6 +110,8 @@ package struct HistoryReport {
         document.add("since", history.filter.since.withoutFraction.json)
         if let until = history.filter.until { document.add("until", until.withoutFraction.json) }
         document.add("items", entries: history.entries.map { PackedJSON(Self.json(of: $0)) })
+        document.add("writes", entries: writes.entries.map { PackedJSON($0) })
+        if !history.writes.gaps.isEmpty { document.add("missingWrites", history.writes.gaps.json) }
         if scope.namespaces != [""] { document.add("namespaces", scope.namespaces.json) }
         let gaps = history.gaps.map { gap -> JSONValue in
             ["kind": .string(gap.kind), "namespace": .string(gap.namespace), "reason": .string(gap.reason)]

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
+import Text
 
 /// What a policy matches, denies and requires, for people.
 package struct PolicySummary {
@@ -142,9 +143,13 @@ package struct PolicySummary {
         if let most = autonomy.maxTasksPerHour {
             items.append("with more than \(most) tasks within an hour (maxTasksPerHour)")
         }
-        if let breaker = autonomy.circuitBreaker {
+        if let breaker = autonomy.circuitBreaker, let failures = breaker.failedTasks {
             items.append(
-                "for \(breaker.cooldown) when \(breaker.failures) tasks failed within \(breaker.window) (circuitBreaker)"
+                "for \(breaker.cooldown) when \(failures) tasks failed within \(breaker.window) (circuitBreaker)")
+        }
+        if let breaker = autonomy.circuitBreaker, let regressions = breaker.regressions {
+            items.append(
+                "for approval during \(breaker.cooldown) after \(NumberText.count(regressions, "regression")) within \(breaker.window) (circuitBreaker)"
             )
         }
         if let length = autonomy.stuckAfter {

@@ -222,7 +222,7 @@ enum ValidObjects {
             validFor: 10m
             reviewWithin: 12h
           escalateTo: {webhook: {urlFrom: {file: hook}, format: Slack}, after: 5m}
-          autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, window: 2h, cooldown: 20m},
+          autonomy: {maxConcurrentTasks: 2, maxTasksPerHour: 6, stuckAfter: 15m, circuitBreaker: {failures: 3, regressions: 2, window: 2h, cooldown: 20m},
             maxOpenTasks: 20, maxRequestsPerMinute: 30,
             escalateTo: {webhook: {urlFrom: {file: agents}, format: Slack}, after: 5m}}
           verification:

@@ -35,7 +35,9 @@ extension AgentConfigStatus {
         guard let index = sessions.firstIndex(where: { $0.session == session && $0.endedAt == nil }) else { return }
         (sessions[index].endedAt, sessions[index].hasFailed) = (now, hasFailed)
         for policy in sessions[index].policies {
-            if let breaker = terms[policy] { update(sessions[index], breaker, of: policy, at: now) }
+            if let breaker = terms[policy], breaker.failedTasks != nil {
+                update(sessions[index], breaker, of: policy, at: now)
+            }
         }
         forget(terms, at: now)
     }

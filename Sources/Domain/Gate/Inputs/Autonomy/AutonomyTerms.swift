@@ -12,7 +12,7 @@ public struct AutonomyTerms: Sendable, Hashable {
     }
 
     /// Whether a limit counts earlier runs, which then have to be stored after their tasks are deleted.
-    public var countsEarlierRuns: Bool { limits.maxTasksPerHour != nil || limits.circuitBreaker != nil }
+    public var countsEarlierRuns: Bool { limits.maxTasksPerHour != nil || limits.circuitBreaker?.failedTasks != nil }
 }
 
 /// The tasks that an agent has in progress, and its recent runs.
@@ -43,7 +43,8 @@ extension AutonomyTerms {
     /// Why an admitted task has to wait; nil if it can begin.
     public func hold(on activity: AgentActivity, at now: Timestamp) -> AutonomyHold? {
         let agent = "agent \(activity.agent)"
-        if limits.circuitBreaker != nil, let open = activity.breakers.first(where: { $0.policy == policy && $0.isOpen })
+        if limits.circuitBreaker?.failedTasks != nil,
+            let open = activity.breakers.first(where: { $0.policy == policy && $0.isOpen })
         {
             if let end = open.until, end > now {
                 return AutonomyHold(

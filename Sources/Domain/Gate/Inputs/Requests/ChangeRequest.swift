@@ -106,6 +106,8 @@ public struct RequestingAgent: Sendable, Hashable {
     /// For expressions; nil if they are not known.
     public var labels: [String: String]?
     public var spec: JSONValue?
+    /// The circuit breakers that regressions have opened.
+    var breakers: [OpenBreaker] = []
 
     /// Whether one AgentConfig registers it for several namespaces.
     var isShared: Bool { spec?["namespaces"] != nil || spec?["namespaceSelector"] != nil }

@@ -12,6 +12,7 @@ extension RequestingAgent {
             name: config.metadata.name, riskClass: riskClass,
             isEnabled: admitted.enabled && config.spec.enabled, users: Self.users(admitted, config.spec),
             owners: Self.owners(admitted, config.spec), labels: config.metadata.labels, spec: admitted.json)
+        breakers = config.status.regressionBreakers
     }
 
     /// Whether the agent's first `users` list is still pending admission. Until then, it excludes other users but

@@ -68,7 +68,9 @@ struct AllowanceReview: Sendable {
             reviewAny(offers.listing(.any), bounds)
             return
         }
-        if !reverting.isEmpty, decoded.hasChanges, let record = own.record { records.append(record) }
+        // An open circuit breaker lets reverts pass, even if no policy lists that action.
+        let isRemembered: Bool = !reverting.isEmpty || (own.mayMeetBreaker && !own.isReversal)
+        if isRemembered, decoded.hasChanges, let record = own.record { records.append(record) }
         // Either action is enough for a deletion, and a cleanup should not use up the rate of the other.
         let isCleanup: Bool = decoded.actions.contains { $0.action == .cleanup } && !offers.listing(.cleanup).isEmpty
         let repaired: Set<String> = reviewRepair(offers, bounds)

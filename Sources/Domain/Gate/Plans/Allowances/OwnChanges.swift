@@ -24,6 +24,13 @@ struct OwnChanges {
         return isCreation || own.contains { $0.name == key(of: decoded.differences) }
     }
 
+    /// Whether a policy that can match the request counts regressions.
+    var mayMeetBreaker: Bool {
+        context.policies.policies.contains {
+            $0.spec?.autonomy?.circuitBreaker?.regressions != nil && $0.mayBeAbout(request)
+        }
+    }
+
     /// Whether the change starts GPUs after their lease, or resumes a Job, whose deadline then starts again.
     func outlivesEnd(isTotalLimited: Bool) -> Bool {
         guard isTotalLimited, decoded.workload?.addsGPUs == true, change.state.lease?.start != .continued else {

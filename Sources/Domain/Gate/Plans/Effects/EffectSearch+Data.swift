@@ -53,7 +53,7 @@ extension EffectSearch {
         }
     }
 
-    private static func mentions(_ configMap: String, in value: JSONValue?) -> Bool {
+    static func mentions(_ configMap: String, in value: JSONValue?) -> Bool {
         if let elements = value?.arrayValue { return elements.contains { mentions(configMap, in: $0) } }
         return value?.objectValue?.contains { key, member in
             ["configMap", "configMapRef", "configMapKeyRef"].contains(key)

@@ -61,7 +61,7 @@ extension VerdictGroup {
     }
 
     /// Counts scalars, because a single character can have any number of bytes.
-    fileprivate static func short(_ text: String, to limit: Int = 500) -> String {
+    static func short(_ text: String, to limit: Int = 500) -> String {
         text.utf8.count <= limit ? text : String(text.unicodeScalars.prefix(limit - 1)) + "…"
     }
 }

@@ -14,14 +14,15 @@ extension VerdictRecordStatus {
             groups.insert(group, at: 0)
         }
         while groups.count > Self.maximumGroups { dropGroup(weighing: groups.map { _ in 1 }) }
+        addWrites(of: later)
     }
 
-    /// Drops groups until the rest can be stored, and returns their size in bytes.
+    /// Drops groups and writes until the rest can be stored, and returns their size in bytes.
     @discardableResult
     package mutating func fit() -> Int {
         var sizes: [Int] = groups.map { $0.json.bytes().count }
         while sizes.reduce(0, +) > Self.maximumBytes { sizes.remove(at: dropGroup(weighing: sizes)) }
-        return sizes.reduce(0, +)
+        return sizes.reduce(0, +) + fitWrites()
     }
 
     /// The verdicts from this time on. The counts include its whole day.
@@ -32,18 +33,25 @@ extension VerdictRecordStatus {
         for index in groups.indices { rest.groups[index].occurrences.removeAll { $0.at < time } }
         rest.groups.removeAll(where: \.occurrences.isEmpty)
         rest.droppedUntil = droppedUntil.flatMap { $0 < time ? nil : $0 }
+        rest.writes.removeAll { $0.at < time }
+        rest.writesDroppedUntil = writesDroppedUntil.flatMap { $0 < time ? nil : $0 }
         return rest
     }
 
-    /// Drops the oldest group of the family that takes the most room, so that a flood displaces only its own kind.
-    @discardableResult
-    private mutating func dropGroup(weighing weights: [Int]) -> Int {
-        var families: [VerdictGroup.Family: (weight: Int, oldest: Int)] = [:]
-        for (index, group) in groups.enumerated() {
-            let family = VerdictGroup.Family(group)
+    /// The index of the oldest entry of the family that takes the most room, so that a flood displaces only its own kind.
+    ///
+    /// - Parameter members: the family of each entry, the latest first.
+    static func oldest<Family: Hashable>(ofHeaviest members: [Family], weighing weights: [Int]) -> Int {
+        var families: [Family: (weight: Int, oldest: Int)] = [:]
+        for (index, family) in members.enumerated() {
             families[family] = ((families[family]?.weight ?? 0) + weights[index], index)
         }
-        let index: Int = families.values.max { $0 < $1 }?.oldest ?? 0
+        return families.values.max { $0 < $1 }?.oldest ?? 0
+    }
+
+    @discardableResult
+    private mutating func dropGroup(weighing weights: [Int]) -> Int {
+        let index: Int = Self.oldest(ofHeaviest: groups.map(VerdictGroup.Family.init), weighing: weights)
         let time: Timestamp = groups.remove(at: index).lastAt
         droppedUntil = max(time, droppedUntil ?? time)
         return index

@@ -87,7 +87,7 @@ struct PolicyCheck {
         let numbers = [
             ("maxConcurrentTasks", autonomy.maxConcurrentTasks), ("maxTasksPerHour", autonomy.maxTasksPerHour),
             ("maxOpenTasks", autonomy.maxOpenTasks), ("maxRequestsPerMinute", autonomy.maxRequestsPerMinute),
-            ("circuitBreaker.failures", breaker?.failures),
+            ("circuitBreaker.failures", breaker?.failedTasks), ("circuitBreaker.regressions", breaker?.regressions),
         ]
         for (name, number) in numbers {
             if let number, number < 1 { report("autonomy.\(name)", "must be at least 1, not \(number)") }

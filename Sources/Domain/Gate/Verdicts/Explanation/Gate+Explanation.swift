@@ -29,7 +29,8 @@ extension Gate {
             input.impactCause
             + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")
         if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
-            assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact })
+            assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact }),
+            !assessment.verdict.rules.contains(where: \.isOfOpenBreaker)
         {
             explanation.advice = input.allowanceAdvice
         }

@@ -55,6 +55,13 @@ extension Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
+        let breaker = requirements.isEmpty ? input.openBreaker(among: findings.enforced.map(\.policy)) : nil
+        if let breaker {
+            let (verdict, requirement) = BuiltInRules.approval(
+                because: .circuitBreakerOpen(policy: breaker.policy, until: breaker.until))
+            rules.append(verdict)
+            requirements.append(requirement)
+        }
         if request.requester == nil, request.isRequesterUnknowable {
             requirements = requirements.map(\.askingOneForRequester)
         }
@@ -81,7 +88,7 @@ extension Gate {
             } ?? []
         let ends =
             input.changes.flatMap { [$0.sum?.until ?? $0.workload?.sumChangesAt, $0.allowances.until] } + [
-                input.requesterSum?.until
+                input.requesterSum?.until, breaker?.until,
             ]
         assessment.sumChangesAt = ends.compactMap(\.self).min()
         assessment.assumptions = input.changes.compactMap(\.assumption)

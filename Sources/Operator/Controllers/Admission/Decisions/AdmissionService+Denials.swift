@@ -3,8 +3,10 @@ import InterlockAPI
 import KubeCore
 
 extension AdmissionService {
-    /// Logs denials for the policies' statuses, including those that Warn and Audit policies only report.
-    func recordDenials(_ assessment: Assessment, of kind: ResourceKind, _ metadata: ObjectMeta, at now: Timestamp) {
+    /// The denials for the policies' statuses, including those that Warn and Audit policies only report.
+    func denials(in assessment: Assessment, of kind: ResourceKind, _ metadata: ObjectMeta, at now: Timestamp)
+        -> [(policy: String, denial: PolicyDenial)]
+    {
         func denial(_ verdict: RuleVerdict, _ enforcement: Enforcement) -> (policy: String, denial: PolicyDenial) {
             var denial = PolicyDenial(verdict, enforcement: enforcement, of: kind, metadata, at: now)
             denial.plan = assessment.plan.digest
@@ -20,8 +22,7 @@ extension AdmissionService {
         }
         // Built-in rules belong to no policy.
         let policies = Set(context.cluster.policySetNow.policies.map(\.name))
-        denials = denials.filter { policies.contains($0.policy) }
-        if !denials.isEmpty { self.denials.add(denials) }
+        return denials.filter { policies.contains($0.policy) }
     }
 }
 

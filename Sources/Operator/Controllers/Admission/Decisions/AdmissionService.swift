@@ -12,6 +12,7 @@ struct AdmissionService: Sendable {
     let approvals: ApprovalVerifier
     let lock: AdmissionLock
     let denials: DenialLog
+    var writes: WriteLog = WriteLog()
 
     /// Builds the gate request for these changes of an admitted task. All re-evaluations of admitted tasks use this.
     func request(of task: AgentTask, for changes: [TargetChange]) -> ChangeRequest {

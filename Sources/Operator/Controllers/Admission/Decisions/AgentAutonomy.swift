@@ -5,7 +5,7 @@ import KubeRuntime
 import Planning
 import Providers
 
-/// Counts the tasks of an agent, and makes the agent wait where a policy's `autonomy` limits them.
+/// Counts the tasks and regressions of an agent, and makes the agent wait where a policy's `autonomy` limits them.
 struct AgentAutonomy: Sendable {
     let context: ControllerContext
     let lock: AdmissionLock
@@ -74,10 +74,7 @@ struct AgentAutonomy: Sendable {
             var next = agent.status
             next.end(session, hasFailed: hasFailed, breakers: breakers, at: now)
             guard next != agent.status else { return }
-            next.conditions.mark(
-                ConditionType.circuitBreakerOpen, reason: ConditionReason.tasksFail,
-                message: Self.message(on: next.breakers),
-                generation: agent.metadata.generation, at: now)
+            markBreakers(of: agent, &next, at: now)
             guard try await context.write(next, of: agent) != .outdated else { continue }
             if let opened = next.breakers.first(where: { $0.isOpen && $0.openedAt == now }) {
                 context.record(
@@ -90,17 +87,42 @@ struct AgentAutonomy: Sendable {
         throw ControllerError.outdatedRead("AgentConfig \(key)")
     }
 
-    /// Resets the circuit breakers whose policy no longer defines one.
+    /// - Returns: the regression as it is stored; nil if it was counted before.
+    func count(_ regression: Regression, of key: ObjectKey) async throws -> Regression? {
+        for _ in 0..<5 {
+            guard let agent = try await liveAgent(key) else { return regression }
+            var next: AgentConfigStatus = agent.status
+            guard let stored = next.add(regression, breakers: breakers) else { return nil }
+            markBreakers(of: agent, &next, at: regression.at)
+            guard try await context.write(next, of: agent) != .outdated else { continue }
+            if let note = stored.breakers.restriction(under: breakers, at: regression.at) {
+                context.record(
+                    agent, reason: EventReason.circuitBreakerOpen, action: "Count", note: note, isWarning: true)
+            }
+            return stored
+        }
+        throw ControllerError.outdatedRead("AgentConfig \(key)")
+    }
+
+    /// Resets the circuit breakers whose policy no longer defines one, and ends the cooldown after regressions.
     func resetBreakers(of agent: AgentConfig, _ status: inout AgentConfigStatus) {
         let (terms, now) = (breakers, context.now())
         let removed = status.breakers.indices.filter {
-            status.breakers[$0].isOpen && terms[status.breakers[$0].policy] == nil
+            status.breakers[$0].isOpen && terms[status.breakers[$0].policy]?.failedTasks == nil
         }
-        guard !removed.isEmpty else { return }
+        guard !removed.isEmpty || !status.regressions.isEmpty else { return }
         for index in removed { status.breakers[index].closedAt = now }
+        markBreakers(of: agent, &status, at: now)
+    }
+
+    private func markBreakers(of agent: AgentConfig, _ status: inout AgentConfigStatus, at now: Timestamp) {
+        let tasks: String? = Self.message(on: status.breakers)
+        let messages: [String] = [tasks, status.regressionBreakers.restriction(under: breakers, at: now)]
+            .compactMap(\.self)
         status.conditions.mark(
-            ConditionType.circuitBreakerOpen, reason: ConditionReason.tasksFail,
-            message: Self.message(on: status.breakers),
+            ConditionType.circuitBreakerOpen,
+            reason: tasks == nil ? ConditionReason.regressions : ConditionReason.tasksFail,
+            message: messages.isEmpty ? nil : messages.joined(separator: "; "),
             generation: agent.metadata.generation, at: now)
     }
 
@@ -125,6 +147,14 @@ struct AgentAutonomy: Sendable {
     private func liveAgent(_ key: ObjectKey) async throws -> AgentConfig? {
         try await context.client.get(ResourceReference(kind: AgentConfig.kind, key: key)).map {
             try AgentConfig(json: $0)
+        }
+    }
+}
+
+extension [OpenBreaker] {
+    fileprivate func restriction(under terms: [String: CircuitBreaker], at now: Timestamp) -> String? {
+        longest(under: terms, at: now).map {
+            "workloads began to fail after the agent's writes: until \($0.until), policy \($0.policy) requires approval for its writes, except reverts of its own changes"
         }
     }
 }

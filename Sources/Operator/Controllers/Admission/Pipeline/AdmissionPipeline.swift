@@ -176,7 +176,9 @@ struct AdmissionPipeline: Sendable {
 
     private func recordVerdict(_ result: GateResult?, of request: AdmissionRequest, at now: Timestamp) {
         guard let result else { return }
-        context.recordVerdict(result, on: request, at: now)
-        admission.recordDenials(result.assessment, of: request.holder.kind, request.metadata, at: now)
+        admission.publish(
+            VerdictEvent(
+                namespace: request.change.namespace, group: context.group(of: result, on: request, at: now),
+                denials: admission.denials(in: result.assessment, of: request.holder.kind, request.metadata, at: now)))
     }
 }

@@ -6,10 +6,11 @@ import KubeCore
 import Planning
 import Summaries
 
-/// Puts the verdicts on tasks and edits into the record. `WriteJudge` records a direct write when its outcome is known.
+/// The verdicts on tasks and edits, as the record has them. `WriteJudge` records a direct write when its outcome is known.
 extension ControllerContext {
-    func recordVerdict(_ result: GateResult, on request: AdmissionRequest, at now: Timestamp) {
-        guard let verdicts, request.subject != .write, let stored = request.newPlan?.stored else { return }
+    /// Nil if the record would learn nothing from it.
+    func group(of result: GateResult, on request: AdmissionRequest, at now: Timestamp) -> VerdictGroup? {
+        guard verdicts != nil, request.subject != .write, let stored = request.newPlan?.stored else { return nil }
         let assessment: Assessment = result.assessment
         let task: AgentTask? = request.newPlan?.task
         var occurrence = VerdictOccurrence()
@@ -23,7 +24,7 @@ extension ControllerContext {
         if occurrence.answers.isEmpty {
             let isKnown: Bool =
                 stored.plan?.digest == assessment.plan.digest && stored.verdict?.decision == assessment.verdict.decision
-            if isRequestOnly || (isKnown && !result.isAdmitted) { return }
+            if isRequestOnly || (isKnown && !result.isAdmitted) { return nil }
         }
         var plan: PlanStatus = assessment.plan
         plan.explanation = plan.explanation ?? stored.plan?.explanation
@@ -39,8 +40,8 @@ extension ControllerContext {
         switch result.admission {
         case .waiting:
             group.outcome = .approvalNeeded
-            if assessment.verdict.rules.contains(where: { $0.kind == .highImpact }) {
-                group.reason = summary.impactText
+            if let rule = assessment.verdict.rules.first(where: { $0.kind == .highImpact }) {
+                group.reason = rule.isExplained(by: plan.impact) ? summary.impactText : rule.message
             }
         case .denied:
             group.outcome = .denied
@@ -55,12 +56,14 @@ extension ControllerContext {
         group.describe(
             request.change, replay: isChange && (result.isAdmitted || task != nil) ? .wanted : .needless,
             under: cluster.policySetNow)
-        verdicts.add(group, in: request.change.namespace)
+        return group
     }
 
     /// For a task that is denied before it has a plan.
-    func recordDenial(_ verdict: VerdictStatus, of task: AgentTask, by user: String?, at now: Timestamp) {
-        guard let verdicts, !task.spec.isAppliedByRequester else { return }
+    func group(ofDenial verdict: VerdictStatus, of task: AgentTask, by user: String?, at now: Timestamp)
+        -> VerdictGroup?
+    {
+        guard verdicts != nil, !task.spec.isAppliedByRequester else { return nil }
         var occurrence = VerdictOccurrence()
         occurrence.at = now
         occurrence.name = task.metadata.name
@@ -84,6 +87,6 @@ extension ControllerContext {
 
         // Targets are checked only after the requester is known to be this agent.
         if isClosed { group.agent = task.spec.agent }
-        verdicts.add(group, in: task.metadata.namespace)
+        return group
     }
 }

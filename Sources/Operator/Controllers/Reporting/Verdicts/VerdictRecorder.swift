@@ -20,7 +20,7 @@ actor VerdictRecorder {
     private let now: @Sendable () -> Timestamp
     private let logger: Logger
     /// Additions whose write failed, or whose answer was lost.
-    private var unconfirmed: [String: VerdictRecordStatus] = [:]
+    private var unconfirmed: [String: VerdictQueue.Addition] = [:]
     /// For each namespace whose last write failed, in rounds: the length of its pause, and what is left of it.
     private var pauses: [String: (length: Int, left: Int)] = [:]
 
@@ -67,7 +67,7 @@ actor VerdictRecorder {
     /// Returns the number of bytes written.
     private func store(in namespace: String) async -> Int {
         guard var addition = unconfirmed[namespace] ?? queue.take(of: namespace) else { return 0 }
-        addition.batch = addition.batch ?? String(UInt64.random(in: 0 ... .max), radix: 36)
+        addition.status.batch = addition.status.batch ?? String(UInt64.random(in: 0 ... .max), radix: 36)
         unconfirmed[namespace] = addition
         do {
             let size: Int = try await write(addition, in: namespace)
@@ -83,8 +83,11 @@ actor VerdictRecorder {
             }
             // Content that the API server rejects must not block all later verdicts.
             if let code = (error as? Status)?.code, [400, 413, 422].contains(code) {
-                unconfirmed[namespace]?.groups = []
-                unconfirmed[namespace]?.droppedUntil = now()
+                unconfirmed[namespace]?.status.groups = []
+                unconfirmed[namespace]?.status.droppedUntil = now()
+                unconfirmed[namespace]?.status.writes = []
+                unconfirmed[namespace]?.observations = [:]
+                if !addition.status.writes.isEmpty { unconfirmed[namespace]?.status.writesDroppedUntil = now() }
             }
             logger.warning(
                 "cannot add to the record of verdicts; if this persists, run interlock doctor",
@@ -93,7 +96,26 @@ actor VerdictRecorder {
         }
     }
 
-    private func write(_ addition: VerdictRecordStatus, in namespace: String) async throws -> Int {
+    /// No record may get a hidden value without its second key.
+    private func locking(_ writes: [RecordedWrite], in namespace: String) async throws -> [RecordedWrite] {
+        guard writes.contains(where: { $0.sealed != nil }) else { return writes }
+        let key = ObjectKey(namespace: namespace, name: RequestedWrite.keyHolderOfCreations)
+        do {
+            let holder: JSONValue? = try await client.get(ResourceReference(kind: .configMap, key: key))
+            return writes.map { $0.locked(with: holder) }
+        } catch let status as Status where status.hasCode(.forbidden) {
+            return writes.map { write in
+                var open: RecordedWrite = write
+                open.sealed = nil
+                if write.sealed != nil { open.omission = "the controller could not read the ConfigMap \(key.name)" }
+                return open
+            }
+        }
+    }
+
+    private func write(_ queued: VerdictQueue.Addition, in namespace: String) async throws -> Int {
+        var addition: VerdictRecordStatus = queued.status
+        addition.writes = try await locking(addition.writes, in: namespace)
         let empty = VerdictRecord(metadata: ObjectMeta(name: VerdictRecord.name, namespace: namespace))
         let reference = ResourceReference(kind: VerdictRecord.kind, key: empty.key)
         var stored: JSONValue? = try await client.get(reference)
@@ -101,6 +123,8 @@ actor VerdictRecorder {
         let record = try VerdictRecord(json: stored ?? [:])
         guard record.status.batch != addition.batch else { return 0 }
         var status: VerdictRecordStatus = record.status.since(now() + .seconds(-86_400 * WriteStatistics.daysKept))
+        status.update(queued.observations)
+        addition.update(queued.observations)
         status.add(addition)
         status.batch = addition.batch
         status.updatedAt = now().withoutFraction
@@ -135,11 +159,14 @@ extension VerdictRecordStatus {
         var (before, after) = (old, self)
         before.groups = []
         after.groups = []
+        before.writes = []
+        after.writes = []
         guard let rest = JSONMergePatch.difference(from: before.json, to: after.json)?.objectValue else { return nil }
         let fields: [JSONValue] = rest.map { name, value in
             let path: JSONValue = .string("/status/\(name)")
             return value.isNull ? ["op": "remove", "path": path] : ["op": "add", "path": path, "value": value]
         }
         return fields + groups.patch(from: old.groups, at: "/status/groups")
+            + writes.patch(from: old.writes, at: "/status/writes")
     }
 }

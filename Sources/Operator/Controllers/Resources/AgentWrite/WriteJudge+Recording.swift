@@ -22,12 +22,14 @@ extension WriteJudge {
         )
         (entry.outcome, entry.isAudited) = (verdict.outcome, verdict.isAudited)
         let action: String = verdict.action ?? write.write.verb.rawValue
-        if let policy { log.add(entry, action: action, to: policy) }
-        if verdict.isCounted, !write.namespace.isEmpty {
-            context.verdicts?.add(
-                group(of: verdict, on: write, countedAs: action),
-                counts: WriteStatistics(of: entry, action: action).counts, in: write.namespace)
+        var event = VerdictEvent(namespace: write.namespace)
+        event.write = VerdictEvent.Write(entry: entry, action: action, policy: policy)
+        if verdict.isCounted, context.verdicts != nil {
+            let group: VerdictGroup = group(of: verdict, on: write, countedAs: action)
+            event.group = group
+            event.passed = outcome.map { passed(write, verdict, in: group, outcome: $0) }
         }
+        admission.publish(event)
 
         guard let journal = context.journal else { return }
         var acts = ObjectActs(write.target.kind, write.target.metadata, now: now)
@@ -45,6 +47,27 @@ extension WriteJudge {
         journal.add(acts.entries)
         // No later event is deduplicated against these, so free their IDs.
         journal.forget(acts.object.uid)
+    }
+
+    private func passed(_ write: AgentWrite, _ verdict: WriteVerdict, in group: VerdictGroup, outcome: AttemptOutcome)
+        -> RecordedWrite
+    {
+        let review: WriteReview = write.review
+        let isWhole: Bool = write.write.verb != .connect && !["scale", "eviction"].contains(review.subresource)
+        var passed = RecordedWrite(write.write, result: isWhole ? review.object : nil, subresource: review.subresource)
+        passed.id = String(ContentDigest.sha256(.string(review.uid)).suffix(10))
+        passed.at = write.arrivedAt
+        passed.user = group.user ?? ""
+        passed.agent = write.task.spec.agent
+        passed.summary = group.summary
+        passed.operation = group.operation ?? ""
+        passed.allowedBy = verdict.allowance(under: group.policy, for: group.changes.first?.actions ?? [])
+        if outcome != .stored, review.sentWrite(write.write) != nil { passed.isUnconfirmed = true }
+        if passed.observation?.result == .observing {
+            passed.observation?.policies = context.cluster.policySetNow.policies
+                .filter { $0.mayBeAbout(write.request) }.map(\.name)
+        }
+        return passed
     }
 
     private func group(of verdict: WriteVerdict, on write: AgentWrite, countedAs action: String) -> VerdictGroup {
@@ -77,5 +100,16 @@ extension WriteJudge {
             verdict.request ?? write.request, replay: replay,
             under: verdict.isAudited ? policies.enforcingAll : policies)
         return group
+    }
+}
+
+extension WriteVerdict {
+    /// What let a write pass: `policy shop (SetImage)`.
+    fileprivate func allowance(under policy: String?, for actions: [AllowedAction]) -> String {
+        if outcome == .approved { return "the approval of AgentTask \(task ?? "")" }
+        if let grant { return "grant \(grant)" }
+        let name: String = policy.map { "policy \($0)" } ?? "the policies"
+        if isAudited { return "the audit of \(name)" }
+        return actions.isEmpty ? name : "\(name) (\(actions.map(\.rawValue).joined(separator: ", ")))"
     }
 }

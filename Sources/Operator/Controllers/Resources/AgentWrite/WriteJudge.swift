@@ -12,7 +12,6 @@ struct WriteJudge: Sendable {
     private static let listPatience: Duration = .seconds(2)
 
     let pipeline: AdmissionPipeline
-    let log: WriteLog
     let clock: any Clock<Duration>
     /// The address of a task's page; nil without a console.
     let link: @Sendable (ObjectKey) -> String?
@@ -22,6 +21,16 @@ struct WriteJudge: Sendable {
 
     func answer(_ review: WriteReview) async -> WriteAnswer {
         if review.isPreview { return WriteAnswer() }
+        var answer: WriteAnswer = await answer(withoutRegressions: review)
+        // Helm shows no warnings about its release records.
+        guard !review.isOfHelmHistory else { return answer }
+        answer.warnings += context.regressionWarnings.take(
+            from: context.cluster.agents(ofUser: review.user).flatMap(\.status.regressions), isDryRun: review.isDryRun,
+            at: context.now())
+        return answer
+    }
+
+    private func answer(withoutRegressions review: WriteReview) async -> WriteAnswer {
         if let reason = context.cluster.notReadyReason() {
             return review.answer(undecidedBecause: reason, in: context.cluster)
         }

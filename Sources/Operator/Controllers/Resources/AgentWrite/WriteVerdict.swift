@@ -57,8 +57,9 @@ struct WriteVerdict: Sendable {
         switch result.admission {
         case .admitted: self.init(.allowed)
         case .waiting:
+            let isByImpact: Bool = verdict.rules.contains { $0.isExplained(by: plan.impact) }
             let asking = summary.rules.filter {
-                $0.decision == .requireApproval && ($0.policy != RuleName.baseline || plan.impact < .high)
+                $0.decision == .requireApproval && ($0.policy != RuleName.baseline || !isByImpact)
             }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
             self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactText : reasons.joined(separator: "; "))

@@ -19,6 +19,7 @@ struct ControllerContext: Sendable {
     let helmCommands: HelmCommands = HelmCommands()
     let grantTurns: GrantTurns = GrantTurns()
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
+    let regressionWarnings: RegressionWarnings = RegressionWarnings()
     let recentEvictions: RecentEvictions = RecentEvictions()
     /// Nil without a journal.
     var journal: JournalQueue?

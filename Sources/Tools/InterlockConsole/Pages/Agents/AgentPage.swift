@@ -57,7 +57,7 @@ struct AgentPage {
         let known: [AgentTask]? = if case .success(let tasks) = tasks { tasks } else { nil }
         let figures = AgentFigures(tasks: known?.map(TaskOutline.init), ledgers: ledgers, now: plan.now)
         let (counts, spend) = (figures.tasks(of: agent.key), figures.spend(of: agent.key))
-        let open = agent.status.breakers.filter(\.isOpen)
+        let open: [OpenBreaker] = agent.status.openBreakers(at: plan.now)
         return [
             Tile(label: "Risk class", value: ConsoleParts.words(ofState: spec.riskClass.rawValue)),
             Tile(

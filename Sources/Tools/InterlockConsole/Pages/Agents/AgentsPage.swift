@@ -68,6 +68,7 @@ struct AgentsPage {
             Self.model(of: agent), HTML(ConsoleParts.words(ofState: spec.riskClass.rawValue)),
             count(tasks?.all, phase: nil), count(tasks?.denied, phase: .denied), spend ?? ConsoleParts.unknown,
             agent.status.breakers.contains(where: \.isOpen)
+                || agent.status.conditions[ConditionType.circuitBreakerOpen] != nil
                 ? ConsoleParts.badge("Open", .danger) : HTML("span", ["class": "quiet"], "closed"),
             ConsoleParts.inline([
                 ConsoleParts.state(object.state), spec.enabled ? "" : ConsoleParts.badge("Disabled", .danger),

@@ -14,11 +14,15 @@ struct WritesPage {
     let now: Timestamp
     /// Its query selects the listed writes by `user` or `action`.
     var address: PageAddress = PageAddress(ConsoleSection.writes.rawValue)
+    var passed: PassedWrites.Filter = PassedWrites.Filter()
 
     static func read(_ visit: ConsoleVisit) async throws -> ConsolePage {
         let overview = try await visit.session.writeOverview(
             days: 7, namespaces: visit.namespaces == .all ? nil : Array(visit.namespaces.names), now: visit.now)
-        return WritesPage(overview: overview, scope: visit.scope, now: visit.now, address: visit.address).page
+        return WritesPage(
+            overview: overview, scope: visit.scope, now: visit.now, address: visit.address,
+            passed: try PassedWritesCard.filter(of: visit.address, at: visit.now)
+        ).page
     }
 
     var page: ConsolePage {
@@ -63,6 +67,7 @@ struct WritesPage {
             ConsoleParts.notice(
                 .plain, HTML(([overview.sentence] + overview.advice).map { HTML("div", [:], HTML($0)) })),
             Tile.row(tiles.compactMap(\.self)),
+            PassedWritesCard(passed: PassedWrites(overview.records, matching: passed), address: address, now: now).html,
             overview.recent.isEmpty
                 ? "" : ConsoleParts.card("Writes that the policies did not allow", [list(overview.recent)]),
             ConsoleParts.card("By operation", [table("Operation", overview.byAction, selectedBy: "action")]),

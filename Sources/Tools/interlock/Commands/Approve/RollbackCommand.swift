@@ -10,8 +10,14 @@ import Text
 struct RollbackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollback",
-        abstract: "Roll back a task's changes or an agent's revision.",
+        abstract: "Roll back direct writes, a task's changes or an agent's revision.",
         discussion: """
+            For direct writes, shows a diff, and then restores the previous value of each field that nobody has changed \
+            since. It writes with your own permissions, and also works during a halt. interlock history lists the writes.
+
+              interlock rollback write/3f9a01c27d -n shop
+              interlock rollback --agent helper --since 1h -A
+
             For a task, restores the previous value of each field that the task changed, in reverse order. Anything \
             that was modified afterward is kept. Interlock checks the result like any other edit of yours, so it may \
             require approval.
@@ -27,22 +33,59 @@ struct RollbackCommand: AsyncParsableCommand {
             change cannot be rolled back.
             """)
 
-    @OptionGroup var target: ObjectArguments
+    @Argument(
+        help: ArgumentHelp(
+            "\(ObjectArguments.forms) of a task or agent, or write/ID for each direct write.", valueName: "object"),
+        completion: .custom { _, _, _ in ObjectNames.found })
+    var object: [String] = []
+
+    @Option(help: ArgumentHelp("Roll back the direct writes of this agent. Requires --since.", valueName: "name"))
+    var agent: String?
+
+    @Option(help: ArgumentHelp("The writes since this time or duration ago, such as 1h.", valueName: "time"))
+    var since: SinceArgument?
+
+    @Flag(name: [.customShort("A"), .customLong("all-namespaces")], help: "Roll back direct writes in all namespaces.")
+    var allNamespaces: Bool = false
+
+    @Flag(name: .customLong("dry-run"), help: "For direct writes, only show the diff.")
+    var isDryRun: Bool = false
 
     @Flag(name: [.customShort("y"), .long], help: "Do not ask for confirmation.")
     var yes = false
 
     @OptionGroup var connection: ConnectionOptions
 
+    func validate() throws {
+        guard try writeFilter() == nil else { return }
+        guard !object.isEmpty else {
+            throw ValidationError("specify a task, an agent, write/ID, or --agent and --since")
+        }
+        guard !isDryRun else { throw ValidationError("--dry-run is only for direct writes") }
+        _ = try ObjectAddress(arguments: object)
+    }
+
     func run() async throws {
-        try await Self.rollBack(try target.address(accepting: [.task, .agent]), yes: yes, connection)
+        guard let filter = try writeFilter() else {
+            let address = try ObjectAddress(arguments: object, accepting: [.task, .agent])
+            return try await Self.rollBack(address, yes: yes, connection)
+        }
+        let confirmation: Confirmation = try Self.confirmation(isNeeded: !yes && !isDryRun)
+        try await connection.withSession {
+            try await rollBack(filter, $0, confirmation, .standardOutput(environment: ConnectionOptions.environment))
+        }
+    }
+
+    private static func confirmation(isNeeded: Bool) throws -> Confirmation {
+        let confirmation: Confirmation = .standard()
+        guard !isNeeded || confirmation.isPossible else {
+            throw CommandExit.error("without a terminal, rollback requires --yes")
+        }
+        return confirmation
     }
 
     static func rollBack(_ address: ObjectAddress, yes: Bool, _ connection: ConnectionOptions) async throws {
-        let confirmation = Confirmation.standard()
-        guard yes || confirmation.isPossible else {
-            throw CommandExit.error("without a terminal, rollback requires --yes")
-        }
+        let confirmation: Confirmation = try Self.confirmation(isNeeded: !yes)
         let terminal = Terminal.standardOutput(environment: ConnectionOptions.environment)
         try await connection.withObject(yes ? address.withoutGuessing : address) { session, reference in
             guard reference.kind == AgentTask.kind else {

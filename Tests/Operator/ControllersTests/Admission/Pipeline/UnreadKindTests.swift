@@ -293,7 +293,7 @@ struct UnreadKindTests {
         ]
         let usual = stage.controller.writes.judge(through: nil)
         let judge = WriteJudge(
-            pipeline: usual.pipeline, log: usual.log, clock: LeapingClock(factor: 100_000), link: usual.link)
+            pipeline: usual.pipeline, clock: LeapingClock(factor: 100_000), link: usual.link)
         let answer = await judge.answer(try stage.review("UPDATE", about: name, WriteStage.deployment, parts))
         if let refusal = answer.refusal { return refusal.code == 503 ? .undecided : .denied }
         return answer.warnings.contains { $0.contains("would require approval") } ? .asks : .passes

@@ -26,6 +26,24 @@ extension AgentConfig {
         return [EscalationOccasion(escalation, topic: topic, routes: routes) { since + $0.after }]
     }
 
+    /// One escalation for each regression, for the policies that matched its writes.
+    func regressionEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
+        status.regressions.map { regression in
+            var escalation = EscalationMessage(
+                .regressed, of: regression.workload, at: regression.at, message: regression.message)
+            if let until = regression.breakers.compactMap(\.until).max() {
+                escalation.message += ". Its circuit breaker is now open, so its writes require approval until \(until)"
+            }
+            escalation.agent = metadata.name
+            escalation.requester = regression.user
+            escalation.command = "kubectl interlock \(regression.rollbackArguments)"
+            return EscalationOccasion(
+                escalation, topic: regression.writes.joined(separator: " "),
+                routes: routes.filter { regression.policies.contains($0.policy) }
+            ) { _ in regression.at }
+        }
+    }
+
     /// One escalation each time that a circuit breaker stops the agent, for the policy of that breaker.
     func circuitBreakerEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
         guard let condition = status.conditions[ConditionType.circuitBreakerOpen] else { return [] }

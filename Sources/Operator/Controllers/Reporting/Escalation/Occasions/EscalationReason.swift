@@ -25,6 +25,8 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
     case poolsClosed = "PoolsClosed"
     /// An agent's tasks keep failing, and a policy stops the agent.
     case circuitBreakerOpen = "CircuitBreakerOpen"
+    /// The pods of a workload began to fail after a direct write.
+    case regressed = "Regressed"
     /// A task, or the new revision of an agent.
     case rolledBack = "RolledBack"
     /// A change could not be rolled back, or the checks of a task have no data.
@@ -49,7 +51,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
             .budgetExhausted, .nodesHeld, .nodesLeaving, .budgetClosing, .poolsClosed, .rolloutPaused, .stuck:
             true
         case .denied, .breakGlassUsed, .drift, .budgetAlert, .circuitBreakerOpen, .rolledBack, .needsDecision,
-            .drainCanceled, .leaseEnded, .grantEnded, .leaseTakenOver, .leaseEnding:
+            .drainCanceled, .leaseEnded, .grantEnded, .leaseTakenOver, .leaseEnding, .regressed:
             false
         }
     }
@@ -61,7 +63,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .waitingForApproval, .denied, .approvalExpiring, .deadlineNear, .breakGlassUsed, .reviewOverdue,
             .drift, .budgetAlert, .budgetExhausted, .circuitBreakerOpen, .rolledBack, .needsDecision, .nodesHeld,
             .nodesLeaving, .drainCanceled, .leaseEnded, .grantEnded, .leaseTakenOver, .leaseEnding, .budgetClosing,
-            .poolsClosed, .rolloutPaused, .stuck:
+            .poolsClosed, .rolloutPaused, .stuck, .regressed:
             false
         }
     }
@@ -86,6 +88,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .budgetClosing: "A budget is running out"
         case .poolsClosed: "A budget has closed pools"
         case .circuitBreakerOpen: "An agent's tasks keep failing"
+        case .regressed: "A workload is failing after an agent's write"
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
         case .rolloutPaused: "A rollout is waiting for promotion"

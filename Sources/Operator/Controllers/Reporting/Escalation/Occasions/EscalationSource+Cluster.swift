@@ -140,6 +140,7 @@ private struct ClusterEscalations: Sendable {
         return occasions + agent.pauseEscalations(to: matching.map(\.route), now: now)
             // A policy's circuit breaker counts the agent's tasks, even if the policy does not match the agent itself.
             + agent.circuitBreakerEscalations(to: routes.map(\.route))
+            + agent.regressionEscalations(to: routes.map(\.route))
     }
 
     private func request(

@@ -68,7 +68,9 @@ extension TaskReconciler {
             return Update(status: status)
         case .denied(let verdict):
             status.plan = nil
-            context.recordDenial(verdict, of: task, by: evidence.provenance.requester, at: now)
+            let group: VerdictGroup? = context.group(
+                ofDenial: verdict, of: task, by: evidence.provenance.requester, at: now)
+            admission.publish(VerdictEvent(namespace: task.metadata.namespace, group: group))
             status.verdict = verdict
             status.resetSteps(to: task.spec.allChanges.map(\.name))
             status.enter(.denied, message: verdict.denialMessage, generation: generation, at: now)

@@ -1,0 +1,11 @@
+import Findings
+import InterlockAPI
+
+extension RuleVerdict {
+    /// The baseline approval has one name for all its causes. A breaker's own message must not give way to the impact, which
+    /// a policy may have waived.
+    package var isOfOpenBreaker: Bool { code == Finding.breakerCode }
+
+    /// Whether a plan's impact explains it better than its message.
+    package func isExplained(by impact: Impact) -> Bool { kind == .highImpact && impact >= .high && !isOfOpenBreaker }
+}

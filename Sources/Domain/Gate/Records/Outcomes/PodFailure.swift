@@ -1,0 +1,110 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Why a pod is failing, as opposed to still starting. It quotes no message, because those can contain secrets.
+enum PodFailure: Sendable, Hashable {
+    case image(reason: String)
+    case start(reason: String)
+    case crash(cause: String)
+    case lostReadiness
+    case neverReady
+    case unschedulable
+
+    /// How long a new pod may take to become ready, unless there is a sign that it never will.
+    static let longestStart: Duration = .seconds(900)
+    /// An autoscaler needs minutes for a new node.
+    static let longestScheduling: Duration = .seconds(480)
+    private static let margin: Duration = .seconds(30)
+
+    /// What is known about the writes before the pod was read.
+    struct Background {
+        let since: Timestamp
+        let aspects: Set<WriteObservation.Aspect>
+        /// How long the earlier pods took to become ready.
+        let usualStart: Duration?
+        /// Whether no pod of the workload is ready.
+        let isDown: Bool
+
+        var changesProbe: Bool { !aspects.isDisjoint(with: [.changedProbe, .newProbe]) }
+    }
+
+    /// Follows `1 pod`.
+    var text: String {
+        switch self {
+        case .image(let reason): "cannot pull an image (\(reason))"
+        case .start(let reason): "cannot start a container (\(reason))"
+        case .crash(let cause): "restarted (\(cause))"
+        case .lostReadiness: "stopped being ready"
+        case .neverReady: "did not become ready"
+        case .unschedulable: "cannot be scheduled"
+        }
+    }
+
+    /// Whether a ConfigMap or a Service can have a part in it.
+    var dependsOnConfiguration: Bool {
+        switch self {
+        case .image, .unschedulable: false
+        case .start, .crash, .lostReadiness, .neverReady: true
+        }
+    }
+
+    init?(of pod: PodView, _ background: Background, at now: Timestamp) {
+        guard pod.isActive, !pod.object.isTrue(condition: "DisruptionTarget") else { return nil }
+        let reasons: [String] = pod.containers.compactMap { $0[path: "state", "waiting", "reason"]?.stringValue }
+        let crash = pod.crashes.first { $0.at >= background.since }
+        let isNew: Bool = pod.createdAt ?? now >= background.since
+        if let reason = reasons.first(where: Self.imageReasons.contains) {
+            self = .image(reason: reason)
+        } else if let reason = reasons.first(where: Self.startReasons.contains) {
+            self = .start(reason: reason)
+        } else if let crash, !pod.hasReadyContainers || background.changesProbe || (isNew && crash.restarts >= 3) {
+            self = .crash(cause: crash.cause)
+        } else if reasons.contains("CrashLoopBackOff") {
+            self = .start(reason: "CrashLoopBackOff")
+        } else if !pod.hasReadyContainers, let failure = Self.failure(ofUnready: pod, isNew, background, at: now) {
+            self = failure
+        } else {
+            return nil
+        }
+    }
+
+    private static let imageReasons: Set<String> = [
+        "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull",
+    ]
+    private static let startReasons: Set<String> = [
+        "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "PostStartHookError",
+    ]
+
+    private static func failure(ofUnready pod: PodView, _ isNew: Bool, _ background: Background, at now: Timestamp)
+        -> PodFailure?
+    {
+        let age: Duration = now - max(pod.createdAt ?? now, background.since)
+        guard pod.spec["nodeName"] != nil else {
+            // Otherwise the cluster has no room, as after a scale-up or the loss of a node.
+            return background.aspects.contains(.placement) && age >= longestScheduling ? .unschedulable : nil
+        }
+        guard let start = pod.runningSince else { return age >= longestStart ? .neverReady : nil }
+        // The kubelet restarts a container that exceeds the time of its startup probe.
+        let statuses: [JSONValue] = pod.object[path: "status", "containerStatuses"]?.arrayValue ?? []
+        if statuses.contains(where: { $0["started"] == false }) { return nil }
+        if !isNew, let change = pod.readinessChangedAt, change >= background.since, change > start {
+            return now - change >= margin ? .lostReadiness : nil
+        }
+        return now - start >= patience(for: pod, background) ? .neverReady : nil
+    }
+
+    /// A failing readiness probe looks the same for a broken server as for one that loads a model.
+    private static func patience(for pod: PodView, _ background: Background) -> Duration {
+        let containers: [JSONValue] = pod.spec["containers"]?.arrayValue ?? []
+        let delay: Int = containers.compactMap { $0[path: "readinessProbe", "initialDelaySeconds"].podCount }.max() ?? 0
+        let usual: Duration = (background.usualStart ?? .zero) * 2 + .seconds(delay) + margin
+        let mayLoadModel: Bool = !PodDevices(pod: pod.spec).isEmpty
+        // Earlier pods without a probe were ready immediately, however long they loaded.
+        let isUsualKnown: Bool = background.usualStart != nil && !background.aspects.contains(.newProbe)
+        let isOnlyProbe: Bool = background.changesProbe && !background.aspects.contains(.program)
+        let isSuspect: Bool =
+            isOnlyProbe ? isUsualKnown || !mayLoadModel : background.isDown && isUsualKnown && !mayLoadModel
+        return isSuspect ? usual : max(usual, longestStart)
+    }
+}

@@ -1,0 +1,47 @@
+import JSON
+import KubeCore
+
+/// When a pod started, became ready and crashed.
+extension PodView {
+    var createdAt: Timestamp? { Self.time(object[path: "metadata", "creationTimestamp"]) }
+
+    var readinessChangedAt: Timestamp? {
+        let conditions: [JSONValue] = object[path: "status", "conditions"]?.arrayValue ?? []
+        return Self.time(conditions.first { $0["type"] == "Ready" }?["lastTransitionTime"])
+    }
+
+    /// When a node is lost, Kubernetes changes only the condition `Ready` of its pods.
+    var hasReadyContainers: Bool { isReady || object.isTrue(condition: "ContainersReady") }
+
+    /// When its last container started; nil unless all are running.
+    var runningSince: Timestamp? {
+        let statuses: [JSONValue] = object[path: "status", "containerStatuses"]?.arrayValue ?? []
+        let times: [Timestamp] = statuses.compactMap { Self.time($0[path: "state", "running", "startedAt"]) }
+        return times.count == statuses.count ? times.max() : nil
+    }
+
+    var timeToReady: Duration? {
+        guard isReady, let start = runningSince, let end = readinessChangedAt else { return nil }
+        return max(.zero, end - start)
+    }
+
+    /// The latest end of each container that should keep running, unless its node caused it by a reboot.
+    var crashes: [(at: Timestamp, restarts: Int, cause: String)] {
+        let names: [JSONValue?] = (spec["initContainers"]?.arrayValue ?? []).filter { $0["restartPolicy"] == nil }
+            .map { $0["name"] }
+        return containers.compactMap { container in
+            guard let end = container[path: "state", "terminated"] ?? container[path: "lastState", "terminated"],
+                let time = Self.time(end["finishedAt"]), end["reason"]?.stringValue?.hasSuffix("Unknown") != true,
+                end["exitCode"] != 0 || !names.contains(container["name"])
+            else { return nil }
+            // The message can quote the command or the log.
+            let cause: String =
+                end["reason"] == "OOMKilled" ? "OOMKilled" : "exit code \(end["exitCode"]?.integerValue ?? 0)"
+            return (time, container["restartCount"].podCount ?? 0, cause)
+        }
+    }
+
+    private static func time(_ value: JSONValue?) -> Timestamp? {
+        value?.stringValue.flatMap(Timestamp.init(parsing:))
+    }
+}

@@ -1,0 +1,110 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// A Deployment, StatefulSet or DaemonSet at one moment.
+package struct WorkloadReading: Sendable {
+    package static let kinds: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
+    /// A pod that restarted within this time before a write was already failing.
+    private static let recentRestart: Duration = .seconds(900)
+
+    package let kind: TargetKind
+    let object: JSONValue
+    /// Those that its selector matches; nil if they were not read.
+    package var selected: [PodView]?
+
+    package init(_ kind: TargetKind, _ object: JSONValue) {
+        self.kind = kind
+        self.object = object
+    }
+
+    package var name: String { object[path: "metadata", "name"]?.stringValue ?? "" }
+    package var uid: String? { object[path: "metadata", "uid"]?.stringValue }
+    var title: String { "\(kind.name) \(name)" }
+    private var status: JSONValue? { object["status"] }
+
+    /// It can match more pods than the workload has.
+    package var labelQuery: String? { Self.query(for: object[path: "spec", "selector", "matchLabels"]) }
+
+    /// A map of labels as the selector of a list request; nil if it is empty.
+    package static func query(for selector: JSONValue?) -> String? {
+        let labels: [String: String] = selector.texts
+        return labels.isEmpty ? nil : labels.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
+    }
+
+    var pods: [PodView] {
+        (selected ?? []).filter { $0.workload?.kind == kind.name && $0.workload?.name == name }
+    }
+
+    var desired: Int {
+        kind == .daemonSet
+            ? status?["desiredNumberScheduled"].podCount ?? 0 : object[path: "spec", "replicas"].podCount ?? 1
+    }
+
+    var ready: Int { (status?["readyReplicas"] ?? status?["numberReady"]).podCount ?? 0 }
+
+    /// During a rollout, a new pod can fail while the old ones are all ready.
+    var unready: Int { max(0, max(desired, status?["replicas"].podCount ?? 0) - ready) }
+
+    /// Whether its controller has seen the spec, and all pods are ready.
+    var isSettled: Bool {
+        let generation: Int64 = object[path: "metadata", "generation"]?.integerValue ?? 0
+        return unready == 0 && status?["observedGeneration"]?.integerValue ?? 0 >= generation
+    }
+
+    var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") }
+
+    /// Omits the template's annotations, so that the restart by a reloader is not taken for someone else's change.
+    var template: String {
+        let spec: JSONValue = PodView.template(in: object["spec"]).spec
+        return String(ContentDigest.sha256([.string(uid ?? ""), spec]).suffix(16))
+    }
+
+    var readiness: String { "\(ready) of \(desired) pods ready" }
+
+    /// Whether a write to a ConfigMap or a Service can affect it.
+    func isBehind(_ write: RecordedWrite) -> Bool {
+        let template: PodView = PodView.template(in: object["spec"])
+        if write.kind == .configMap { return EffectSearch.mentions(write.name, in: template.spec) }
+        let selector: [String: String] = write.observation?.selector ?? [:]
+        return !selector.isEmpty && LabelSelector(matchLabels: selector).matches(template.labels)
+    }
+
+    /// From its status.
+    var baseline: ObservedWorkload {
+        var workload = ObservedWorkload()
+        workload.kind = kind
+        workload.name = name
+        workload.ready = ready
+        workload.failing = unready
+        workload.template = template
+        return workload
+    }
+
+    /// The state before a write, from the times in the pods that are older than the write.
+    ///
+    /// - Parameter known: from the status that the write saw; nil if the write has another target.
+    func baseline(before time: Timestamp, refining known: ObservedWorkload?) -> ObservedWorkload {
+        let start: Timestamp = time.withoutFraction
+        let older: [PodView] = pods.filter { !$0.isFinished && $0.createdAt ?? start < start }
+        let failing: Int = older.count { pod in
+            let hasRestarted: Bool = pod.crashes.contains { $0.at < start && start - $0.at < Self.recentRestart }
+            return !pod.isBeingDeleted && (hasRestarted || (!pod.isReady && pod.readinessChangedAt ?? start < start))
+        }
+        var workload: ObservedWorkload = known ?? baseline
+        if known == nil {
+            // A restart can have replaced the older pods by now.
+            workload.ready = older.isEmpty ? ready : older.count - failing
+            workload.failing = cannotCreatePods ? unready : 0
+        }
+        workload.failing = max(workload.failing, failing)
+        // A pod that lost its readiness once seems to have taken longer than it did.
+        workload.startSeconds = older.compactMap(\.timeToReady).filter { $0 < WriteObservation.longestTime }.min()
+            .map { Int($0.components.seconds) }
+        return workload
+    }
+}
+
+extension ObservedWorkload {
+    var title: String { "\(kind.name) \(name)" }
+}

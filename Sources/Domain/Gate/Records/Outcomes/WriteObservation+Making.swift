@@ -1,0 +1,66 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+extension WriteObservation {
+    /// How long the workloads behind a write are observed.
+    package static let time: Duration = .seconds(600)
+    /// The same while pods are still starting.
+    package static let longestTime: Duration = .seconds(1_800)
+
+    /// Nil for a kind that has no workloads behind it.
+    ///
+    /// - Parameters:
+    ///   - stored: the target before the update. Its status is the baseline, so that no request is needed for one.
+    ///   - result: the target after it; nil if only its replicas change.
+    init?(of fields: [ChangedField], to stored: JSONValue, kind: TargetKind, result: JSONValue?) {
+        let isWorkload: Bool = WorkloadReading.kinds.contains(kind)
+        guard isWorkload || kind == .configMap || kind == .service else { return nil }
+        self.init()
+        guard fields.contains(where: { $0.steps.first != "metadata" }) else {
+            self.result = .noRegression
+            message = "it changes no pod"
+            return
+        }
+        if kind == .service { selector = stored[path: "spec", "selector"].texts }
+        guard isWorkload else { return }
+        aspects = fields.flatMap(Self.aspects).withoutRepetition
+        var workload: ObservedWorkload = WorkloadReading(kind, stored).baseline
+        workload.template = WorkloadReading(kind, result ?? stored).template
+        workloads = [workload]
+    }
+
+    /// For a new workload. It has no earlier state, so its pods cannot regress.
+    init?(creating object: JSONValue, kind: TargetKind) {
+        guard WorkloadReading.kinds.contains(kind) else { return nil }
+        self.init()
+        workloads = [WorkloadReading(kind, object).baseline]
+    }
+
+    private static func aspects(of field: ChangedField) -> [Aspect] {
+        guard field.steps.starts(with: ["spec", "template"]) else { return [] }
+        let steps: Set<String> = Set(field.steps)
+        if let probe = field.steps.firstIndex(where: { $0.hasSuffix("Probe") }) {
+            return [.template, probe == field.steps.count - 1 && field.before == nil ? .newProbe : .changedProbe]
+        }
+        if !steps.isDisjoint(with: [
+            "resources", "nodeSelector", "affinity", "tolerations", "topologySpreadConstraints",
+        ]) {
+            return [.template, .placement]
+        }
+        return steps.isDisjoint(with: ["image", "command", "args", "env", "envFrom"])
+            ? [.template] : [.template, .program]
+    }
+}
+
+extension RecordedWrite {
+    /// The observation as it is at a time. No controller may be left to end it.
+    package func observation(at now: Timestamp) -> WriteObservation? {
+        guard var observation, observation.result == .observing,
+            now > at + WriteObservation.longestTime + .seconds(60)
+        else { return self.observation }
+        observation.result = .unknown
+        observation.message = "no controller finished the observation"
+        return observation
+    }
+}

@@ -1,0 +1,194 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import KubeRuntime
+import Logging
+import Providers
+import ServiceLifecycle
+import Synchronization
+
+/// Reads the workloads behind recent direct writes, and records and reports their outcomes. It changes no workload.
+///
+/// It asks the API server, because the cache has only the pods that have a cost, and none of their statuses. See
+/// `docs/contributing/decisions/0045`.
+actor WriteObserver {
+    /// Between two readings of a namespace, unless they take more than a tenth of that.
+    static let interval: Duration = .seconds(10)
+    /// The previous leader stores its last writes after its term.
+    private static let handover: Duration = .seconds(20)
+
+    private struct Watched {
+        var watch: WriteWatch = WriteWatch()
+        var readings: Int = 0
+        var nextReading: Timestamp?
+        /// The earliest time for a reading that a new write asks for.
+        var pausedUntil: Timestamp?
+    }
+
+    /// What the observer knows while this process leads.
+    private struct Term {
+        var namespaces: [String: Watched] = [:]
+        /// When to look for writes whose observation another leader began.
+        var resumptions: [Timestamp]
+        /// Until the last of those: a record can still show them as open.
+        var concluded: Set<String> = []
+    }
+
+    /// Each watch in it only collects new writes, within its limit.
+    private final class Arrivals: Sendable {
+        // A mutex: the webhook writes it.
+        let watches: Mutex<[String: WriteWatch]> = Mutex([:])
+    }
+
+    private let services: ControllerServices
+    private let leadership: Leadership?
+    private let queue: VerdictQueue
+    private let arrivals: Arrivals = Arrivals()
+    private let lock: AsyncLock = AsyncLock()
+    private var term: Term?
+
+    init(_ queue: VerdictQueue, services: ControllerServices, leadership: Leadership?) {
+        self.queue = queue
+        self.services = services
+        self.leadership = leadership
+        queue.onWrite { [arrivals] write, namespace in
+            guard write.observation?.result == .observing else { return }
+            arrivals.watches.withLock { $0[namespace, default: WriteWatch()].add(write) }
+        }
+    }
+
+    /// Runs until the service group shuts down or the task is cancelled.
+    nonisolated func run() async {
+        await cancelWhenGracefulShutdown { [self] in
+            for cache in services.context.cluster.caches where await !cache.waitUntilSynced() { return }
+            while true {
+                await round()
+                do { try await Task.sleep(for: .milliseconds(500)) } catch { return }
+            }
+        }
+    }
+
+    /// Reads the namespaces that are due.
+    func round() async {
+        await lock.withLock {
+            var context: ControllerContext = services.context
+            if let leadership {
+                guard let lead = leadership.admitting else { return term = nil }
+                context.use(lead.client)
+            }
+            var next: Term = term ?? Term(resumptions: [context.now(), context.now() + Self.handover])
+            await advance(&next, context)
+            term = next
+        }
+    }
+
+    private func advance(_ term: inout Term, _ context: ControllerContext) async {
+        for (namespace, var new) in arrivals.watches.withLock({ exchange(&$0, with: [:]) }) {
+            queue.add(new.takeChanges(), in: namespace)
+            for write in new.writes { term.namespaces[namespace, default: Watched()].watch.add(write) }
+        }
+        if let time = term.resumptions.first, time <= context.now() {
+            term.resumptions.removeFirst()
+            do {
+                for (namespace, write) in try await openWrites(context) where !term.concluded.contains(write.id) {
+                    term.namespaces[namespace, default: Watched()].watch.add(write)
+                }
+            } catch {
+                if term.resumptions.isEmpty { term.resumptions = [context.now() + .seconds(60)] }
+                warn(of: error, in: "any namespace")
+            }
+        }
+        for (namespace, var watched) in term.namespaces {
+            await read(&watched, in: namespace, context)
+            let changes: [String: WriteObservation] = watched.watch.takeChanges()
+            if !term.resumptions.isEmpty { term.concluded.formUnion(changes.filter { $1.result != .observing }.keys) }
+            queue.add(changes, in: namespace)
+            term.namespaces[namespace] = watched.watch.writes.isEmpty ? nil : watched
+        }
+    }
+
+    /// The writes that the records show as being observed, the oldest first.
+    private func openWrites(_ context: ControllerContext) async throws -> [(namespace: String, write: RecordedWrite)] {
+        let agents: [AgentConfig] = context.cluster.agents.store.objects.compactMap(\.value)
+        var found: [(namespace: String, write: RecordedWrite)] = []
+        for namespace in Set(agents.filter { !$0.spec.users.isEmpty }.flatMap(context.cluster.namespaces(of:))) {
+            let key = ObjectKey(namespace: namespace, name: VerdictRecord.name)
+            guard let json = try await context.client.get(ResourceReference(kind: VerdictRecord.kind, key: key))
+            else { continue }
+            let writes: [RecordedWrite] = try VerdictRecord(json: json).status.writes
+            found += writes.reversed().filter { $0.observation?.result == .observing }.map { (namespace, $0) }
+        }
+        return found
+    }
+
+    private func read(_ watched: inout Watched, in namespace: String, _ context: ControllerContext) async {
+        let now: Timestamp = context.now()
+        guard now >= (watched.watch.isUrgent ? watched.pausedUntil : watched.nextReading) ?? now else { return }
+        let start: ContinuousClock.Instant = .now
+        var pause: Duration = .zero
+        do {
+            var next: WriteWatch = watched.watch
+            let workloads: [WorkloadReading] = try await workloads(
+                of: next, isThorough: watched.readings.isMultiple(of: 3), in: namespace, context)
+            let empty: Set<String> = try await emptyServices(among: next.services, in: namespace, context)
+            for (agent, var regression) in next.advance(seeing: workloads, emptyServices: empty, at: now) {
+                regression.namespace = namespace
+                let uid: String? = workloads.first { $0.kind == regression.kind && $0.name == regression.name }?.uid
+                try await RegressionReporter(context: context, lock: services.lock)
+                    .report(regression, of: agent, workloadUID: uid ?? "")
+            }
+            // Only now, so that a regression whose report failed is found again.
+            watched.watch = next
+            watched.readings += 1
+        } catch {
+            pause = Self.interval
+            watched.watch.expire(at: now, because: "Interlock could not read the workloads; run interlock doctor")
+            warn(of: error, in: namespace)
+        }
+        pause = max(pause, min((.now - start) * 9, .seconds(30)))
+        watched.pausedUntil = now + pause
+        watched.nextReading = now + max(pause, Self.interval)
+    }
+
+    private func workloads(of watch: WriteWatch, isThorough: Bool, in namespace: String, _ context: ControllerContext)
+        async throws -> [WorkloadReading]
+    {
+        var readings: [WorkloadReading] = []
+        for kind in watch.kinds {
+            let resource = ResourceKind(group: kind.group, version: "v1", kind: kind.name, plural: kind.usualPlural)
+            for object in try await context.client.list(resource, in: namespace, labelled: nil) {
+                var reading = WorkloadReading(kind, object)
+                if watch.needsPods(of: reading, isThorough: isThorough, at: context.now()) {
+                    reading.selected = try await context.client.list(.pod, in: namespace, labelled: reading.labelQuery)
+                        .map(PodView.init)
+                }
+                readings.append(reading)
+            }
+        }
+        return readings
+    }
+
+    private func emptyServices(among names: Set<String>, in namespace: String, _ context: ControllerContext)
+        async throws -> Set<String>
+    {
+        guard !names.isEmpty else { return [] }
+        let kind = ResourceKind(group: "", version: "v1", kind: "Service", plural: "services")
+        var empty: Set<String> = []
+        for service in try await context.client.list(kind, in: namespace, labelled: nil) {
+            guard let name = service[path: "metadata", "name"]?.stringValue, names.contains(name),
+                let query = WorkloadReading.query(for: service[path: "spec", "selector"])
+            else { continue }
+            let pods: [JSONValue] = try await context.client.list(.pod, in: namespace, labelled: query)
+            if !pods.contains(where: { PodView($0).isServing }) { empty.insert(name) }
+        }
+        return empty
+    }
+
+    private func warn(of error: any Error, in namespace: String) {
+        guard !Task.isCancelled else { return }
+        services.context.logger.warning(
+            "cannot observe the workloads behind direct writes; if this persists, run interlock doctor",
+            metadata: ["namespace": "\(namespace)", "error": "\(error)"])
+    }
+}

@@ -1,0 +1,87 @@
+import ArgumentParser
+import Gate
+import InterlockAPI
+import InterlockClient
+import InterlockReports
+import KubeCore
+import Text
+
+/// The rollback of direct writes.
+extension RollbackCommand {
+    private static let prefix: String = "write/"
+
+    /// Nil if the arguments name a task or an agent.
+    func writeFilter() throws -> PassedWrites.Filter? {
+        let ids: [String] = object.filter { $0.hasPrefix(Self.prefix) }.map { String($0.dropFirst(Self.prefix.count)) }
+        guard let agent else {
+            guard since == nil, !allNamespaces || !ids.isEmpty else {
+                throw ValidationError("--since and -A select the direct writes of an agent; specify it with --agent")
+            }
+            guard !ids.isEmpty else { return nil }
+            guard ids.count == object.count, !ids.contains("") else {
+                throw ValidationError("specify each write as write/ID, as interlock history shows it, and nothing else")
+            }
+            var filter = PassedWrites.Filter()
+            filter.ids = ids
+            return filter
+        }
+        guard object.isEmpty else { throw ValidationError("specify either an object or --agent, not both") }
+        guard let since else { throw ValidationError("--agent requires --since, such as --since 1h") }
+        var filter = PassedWrites.Filter(since: since.time)
+        filter.agent = agent
+        return filter
+    }
+
+    func rollBack(
+        _ filter: PassedWrites.Filter, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
+    ) async throws {
+        let scope = try await PendingScope(of: allNamespaces ? session.inNamespace("") : session)
+        let passed: PassedWrites = try await session.passedWrites(in: scope.namespaces, matching: filter)
+        try require(passed, in: scope)
+        let steps: [WriteRollback] = try await session.rollback(of: passed)
+        terminal.lines(WriteRollbackReport(steps).lines(on: terminal))
+        let gaps: [String] = passed.gaps + (scope.limit.map { ["you can list writes only \($0)"] } ?? [])
+        for gap in gaps { Terminal.writeError("interlock: warning: writes may be missing: \(printable(gap))") }
+        let open: [WriteRollback] = steps.filter(\.changesObject)
+        var incomplete: Int = steps.count { !$0.remainders.isEmpty }
+        if isDryRun {
+            terminal.line("Nothing was written (dry run).")
+        } else if !open.isEmpty {
+            guard yes || confirmation.agrees(to: "Roll back \(NumberText.count(open.count, "object"))?") else {
+                throw CommandExit.error("nothing was written")
+            }
+            // One object that fails must not keep the others broken.
+            for step in open {
+                do {
+                    try await session.apply(step)
+                    terminal.line("Written: \(printable(step.title)).")
+                } catch {
+                    if step.remainders.isEmpty { incomplete += 1 }
+                    Terminal.writeError(
+                        "interlock: not written: \(printable(step.title)): \(ClientError(error).message)")
+                }
+            }
+        }
+        if incomplete > 0 {
+            throw CommandExit.error(
+                "\(NumberText.count(incomplete, "object")) cannot be rolled back completely, as shown above")
+        }
+        if !gaps.isEmpty { throw CommandExit.error("the rollback may be incomplete, because writes may be missing") }
+    }
+
+    private func require(_ passed: PassedWrites, in scope: PendingScope) throws {
+        let place: String = scope.limit ?? (allNamespaces ? "in the cluster" : "in namespace \(scope.namespaces[0])")
+        let history: String = Invocation.command("history -A")
+        if let id = passed.filter.ids.first(where: { id in !passed.entries.contains { $0.write.id == id } }) {
+            throw CommandExit.error(
+                printable("write/\(id) is not recorded \(place), so nothing was written; \(history) lists the writes"))
+        }
+        guard passed.entries.isEmpty else { return }
+        let others: String = passed.otherAgents.isEmpty ? "" : "; there are writes by \(passed.otherAgents.inWords)"
+        let gaps: String = passed.gaps.map { "; \($0)" }.joined()
+        throw CommandExit.error(
+            printable(
+                "no write by agent \(agent ?? "") since \(passed.filter.since.withoutFraction) is recorded \(place)\(others)\(gaps); \(history) lists the writes"
+            ))
+    }
+}

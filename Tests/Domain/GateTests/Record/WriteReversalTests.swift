@@ -1,0 +1,213 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Seeds
+import Testing
+
+@Suite("Rolling back direct writes")
+struct WriteReversalTests {
+    private static let holder: JSONValue = ["metadata": ["uid": "of-the-root-certificate"]]
+
+    /// One object, and the agent's writes to it as they come back from a record.
+    private struct Life {
+        var live: JSONValue
+        var writes: [RecordedWrite] = []
+
+        mutating func write(_ new: JSONValue) throws {
+            try note(RecordedWrite(ObjectWrite(from: live, to: new), result: new))
+            live = new
+        }
+
+        mutating func note(_ write: RecordedWrite) throws {
+            var write = write.locked(with: holder)
+            write.id = "w\(writes.count + 1)"
+            writes.insert(try RecordedWrite(json: JSONValue(parsing: write.json.text())), at: 0)
+        }
+
+        @discardableResult
+        mutating func rollBack(_ selected: [RecordedWrite]? = nil) -> WriteReversal {
+            let reversal = WriteReversal(of: selected ?? writes, live: live, holder: holder)
+            if case .restore(let patch) = reversal.action {
+                let manager: JSONValue = ["manager": .string(WriteReversal.fieldManager), "time": Fixture.now.json]
+                live = live.merging(patch: patch).merging(patch: ["metadata": ["managedFields": [manager]]])
+            }
+            return reversal
+        }
+    }
+
+    // MARK: Any series of writes
+
+    private static let slots = [
+        "replicas", "image", "memory", "args", "probe", "env A", "env B", "env C", "label", "note", "sidecar",
+    ]
+
+    /// A Deployment whose fields are set, in a way that shares no code with the rollback.
+    private static func deployment(_ values: [String: Int], order: [String] = ["A", "B", "C"]) -> JSONValue {
+        var main: JSONValue = ["name": "web", "image": .string("web:\(values["image"] ?? 0)"), "resources": [:]]
+        if let size = values["memory"] { main["resources"] = ["limits": ["memory": .string("\(size)Mi")]] }
+        main["args"] = values["args"].map { ["--token", .string("secret-\($0)")] }
+        main["readinessProbe"] = values["probe"].map { ["httpGet": ["path": .string("/secret-\($0)"), "port": 80]] }
+        let variables: [JSONValue] = order.compactMap { name in
+            values["env \(name)"].map { ["name": .string(name), "value": .string("secret-\($0)")] }
+        }
+        main["env"] = variables.isEmpty ? nil : .array(variables)
+        let sidecar: [JSONValue] = values["sidecar"].map { [["name": "proxy", "image": .string("proxy:\($0)")]] } ?? []
+        var template: JSONValue = ["spec": ["containers": .array([main] + sidecar)]]
+        template["metadata"] = values["note"].map { ["annotations": ["example.com/note": .string("secret-\($0)")]] }
+        let labels: JSONValue = values["label"].map { ["tier": .string("t\($0)")] } ?? [:]
+        return WriteWorld.object(
+            "Deployment", in: "apps/v1",
+            [
+                "metadata": ["labels": labels],
+                "spec": ["replicas": (values["replicas"] ?? 1).json, "template": template],
+            ])
+    }
+
+    private static func variables(of object: JSONValue) -> [String] {
+        let main = object[path: "spec", "template", "spec", "containers"]?[0]
+        return main?["env"]?.arrayValue?.compactMap { $0["name"]?.stringValue } ?? []
+    }
+
+    @Test("after any series of writes by an agent and a person, exactly the fields that the agent wrote last return")
+    func anySeries() throws {
+        for _ in 0..<400 {
+            var generator = SeededGenerator()
+            var next = 0
+            var values: [String: Int] = [:]
+            // A removal leaves no value, so nobody could tell a person's removal from the agent's own.
+            var removed: Set<String> = []
+            func change(_ slot: String) {
+                next += 1
+                let mayRemove = values[slot] != nil && !["replicas", "image"].contains(slot) && !removed.contains(slot)
+                let isRemoved = mayRemove && Bool.random(using: &generator)
+                if isRemoved || values[slot] == nil { removed.insert(slot) }
+                values[slot] = isRemoved ? nil : next
+            }
+            for slot in Self.slots where ["replicas", "image"].contains(slot) || Bool.random(using: &generator) {
+                change(slot)
+            }
+            removed = []
+            var expected = values
+            var life = Life(live: Self.deployment(values))
+            var hasPerson = false
+            for _ in 0..<Int.random(in: 1...10, using: &generator) {
+                let slots = Self.slots.shuffled(using: &generator).prefix(Int.random(in: 1...3, using: &generator))
+                slots.forEach(change)
+                if Int.random(in: 0..<3, using: &generator) > 0 {
+                    try life.write(Self.deployment(values))
+                } else {
+                    for slot in slots { expected[slot] = values[slot] }
+                    life.live = Self.deployment(values)
+                    hasPerson = true
+                }
+            }
+            let seed: Comment = "seed \(generator.seed)"
+            #expect(!life.writes.json.text().contains("secret-"), seed)
+            let reversal = life.rollBack()
+            // A person's variable can take the place of one that the agent removed.
+            let wanted = Self.deployment(expected, order: hasPerson ? Self.variables(of: life.live) : ["A", "B", "C"])
+            #expect(Self.variables(of: life.live).sorted() == Self.variables(of: Self.deployment(expected)), seed)
+            #expect(life.live["spec"] == wanted["spec"], seed)
+            #expect(life.live[path: "metadata", "labels"] ?? [:] == wanted[path: "metadata", "labels"], seed)
+            #expect(hasPerson || reversal.remainders.isEmpty, seed)
+            #expect(life.rollBack().action == .none, "a second rollback changes nothing; \(seed)")
+        }
+    }
+
+    // MARK: Single cases
+
+    @Test("a person who returns a field to an earlier value of the agent keeps that value")
+    func earlierValue() throws {
+        var life = Life(live: Self.deployment(["image": 0]))
+        for image in 1...2 { try life.write(Self.deployment(["image": image])) }
+        life.live = Self.deployment(["image": 1])
+        let reversal = life.rollBack()
+        #expect(reversal.action == .none && reversal.remainders.map(\.write) == ["w1"])
+    }
+
+    @Test("after the rollback of the latest write, that of all writes restores the rest")
+    func oneAndThenAll() throws {
+        var life = Life(live: Self.deployment(["env A": 0]))
+        for value in 1...2 { try life.write(Self.deployment(["env A": value])) }
+        life.rollBack([life.writes[0]])
+        #expect(life.live["spec"] == Self.deployment(["env A": 1])["spec"])
+        #expect(life.rollBack().remainders.isEmpty && life.live["spec"] == Self.deployment(["env A": 0])["spec"])
+        #expect(life.rollBack().remainders.isEmpty)
+    }
+
+    @Test("a hidden value opens only with both the target and the namespace's ConfigMap")
+    func keys() throws {
+        var life = Life(live: Self.deployment(["env A": 1]))
+        try life.write(Self.deployment([:]))
+        let other: JSONValue = ["metadata": ["uid": "guessed"]]
+        for holder in [nil, other] {
+            let reversal = WriteReversal(of: life.writes, live: life.live, holder: holder)
+            #expect(reversal.action == .none && reversal.remainders.first?.reason.contains("kube-root-ca.crt") == true)
+        }
+        var forged = life.writes[0]
+        forged.uidDigest = "guessed"
+        #expect(WriteReversal(of: [forged], live: life.live.merging(patch: other), holder: Self.holder).action == .none)
+        #expect(life.rollBack().after?.text().contains("secret-1") == true)
+    }
+
+    @Test("the agent's own object is deleted, unless someone needs it or it would lose data")
+    func creation() throws {
+        func action(of created: JSONValue, later patch: JSONValue = [:], isReplacement: Bool = false) throws
+            -> WriteReversal.Action
+        {
+            var life = Life(live: created)
+            try life.note(RecordedWrite(ObjectWrite(from: nil, to: created), result: created))
+            try life.write(created.merging(patch: ["metadata": ["labels": ["by": "agent"]]]))
+            let live = life.live.merging(patch: patch)
+            return WriteReversal(of: life.writes, live: live, holder: Self.holder, isReplacement: isReplacement).action
+        }
+        let web = Self.deployment(["env A": 1])
+        #expect(try action(of: web, later: ["status": ["readyReplicas": 1]]) == .delete)
+        #expect(try action(of: web, later: ["spec": ["replicas": 5]]) != .delete)
+        #expect(try action(of: web, later: ["metadata": ["annotations": ["interlock.dev/keep": "true"]]]) != .delete)
+        #expect(try action(of: web, later: ["metadata": ["uid": "another"]]) == .none)
+        #expect(try action(of: web, isReplacement: true) != .delete)
+        #expect(try action(of: WriteWorld.object("PersistentVolumeClaim", ["spec": [:]])) != .delete)
+    }
+
+    @Test("a deletion, a Secret, a connection and a huge write are listed with their reasons")
+    func impossible() throws {
+        let secret = WriteWorld.object("Secret", ["data": ["password": "b2xk"]])
+        let large = WriteWorld.object("ConfigMap", ["data": ["file": .string(String(repeating: "x", count: 200_000))]])
+        let writes: [(ObjectWrite, JSONValue?)] =
+            [
+                (ObjectWrite(deleting: WriteWorld.web()), nil),
+                (ObjectWrite(connectingTo: WriteWorld.object("Pod", [:]), subresource: "exec", options: nil), nil),
+            ]
+            + [secret, large].map { old in
+                let new = old.merging(patch: ["data": ["password": "bmV3", "file": "eQ=="]])
+                return (ObjectWrite(from: old, to: new), new)
+            }
+        for (write, result) in writes {
+            let recorded = RecordedWrite(write, result: result)
+            let reversal = WriteReversal(of: [recorded], live: result, holder: nil)
+            #expect(reversal.action == .none && reversal.remainders.count == 1, "\(recorded.title)")
+            #expect(recorded.json.bytes().count < 1_000 && !recorded.json.text().contains("b2xk"))
+        }
+    }
+
+    @Test("10,000 writes stay within the record's limit, state the gap, and displace no other kind of write")
+    func flood() throws {
+        var status = VerdictRecordStatus()
+        func add(_ write: RecordedWrite, operation: String, at second: Int) {
+            var one = VerdictRecordStatus()
+            one.writes = [write]
+            one.writes[0].operation = operation
+            one.writes[0].at = Fixture.now + .seconds(second)
+            status.add(one)
+        }
+        let (old, new) = (Self.deployment(["note": 1]), Self.deployment(["note": 2]))
+        let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new).locked(with: Self.holder)
+        add(write, operation: "SetImage", at: 0)
+        for second in 1...10_000 { add(write, operation: "Label", at: second) }
+        #expect(status.fit() <= VerdictRecordStatus.maximumWriteBytes)
+        #expect(status.writes.count <= VerdictRecordStatus.maximumWrites && status.writes.last?.operation == "SetImage")
+        #expect(status.writesDroppedUntil == Fixture.now + .seconds(10_001 - status.writes.count))
+    }
+}

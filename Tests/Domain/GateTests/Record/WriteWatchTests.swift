@@ -1,0 +1,245 @@
+import Gate
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@Suite("The outcomes of direct writes")
+struct WriteWatchTests {
+    private static func time(_ second: Int) -> JSONValue { (Fixture.now + .seconds(second)).json }
+
+    /// - Parameter ready: when it became ready; nil if it has not.
+    private static func pod(
+        created: Int = 0, ready: Int? = nil, _ container: JSONValue = [:], _ patch: JSONValue = [:]
+    ) -> JSONValue {
+        let running: JSONValue = ["name": "web", "started": true, "state": ["running": ["startedAt": time(created)]]]
+        let conditions: [JSONValue] = ["Ready", "ContainersReady"].map {
+            [
+                "type": .string($0), "status": ready == nil ? "False" : "True",
+                "lastTransitionTime": time(ready ?? created),
+            ]
+        }
+        let owner: JSONValue = [
+            "apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-a", "uid": "r", "controller": true,
+        ]
+        let pod: JSONValue = [
+            "metadata": [
+                "creationTimestamp": time(created), "labels": ["pod-template-hash": "a"], "ownerReferences": [owner],
+            ],
+            "spec": ["nodeName": "n", "containers": [["name": "web"]]],
+            "status": ["conditions": .array(conditions), "containerStatuses": [running.merging(patch: container)]],
+        ]
+        return pod.merging(patch: patch)
+    }
+
+    private static func waiting(_ reason: String) -> JSONValue {
+        ["state": ["running": .null, "waiting": ["reason": .string(reason), "message": "password=hunter2"]]]
+    }
+
+    private static func crashed(at second: Int, _ reason: String = "Error") -> JSONValue {
+        let end: JSONValue = ["reason": .string(reason), "exitCode": 1, "finishedAt": time(second)]
+        return ["restartCount": 1, "lastState": ["terminated": end]]
+    }
+
+    private static let old = pod(created: -3_600, ready: -3_595)
+
+    /// A Deployment of two pods that reads the ConfigMap `settings`.
+    private struct Shop {
+        var watch = WriteWatch()
+        var pods = [old, old]
+        var second = 0
+        var container: JSONValue = ["envFrom": [["configMapRef": ["name": "settings"]]]]
+        var results: [String: WriteObservation] = [:]
+        var reports: [(second: Int, regression: Regression)] = []
+        private var count = 0
+
+        var web: JSONValue {
+            let ready = pods.count { PodView($0).isReady }
+            return WriteWorld.web(
+                replicas: 2, container: container,
+                ["status": ["replicas": pods.count.json, "readyReplicas": ready.json]])
+        }
+
+        mutating func write(_ patch: JSONValue) {
+            let before = web
+            container = container.merging(patch: patch)
+            write(from: before, to: web)
+        }
+
+        mutating func write(from before: JSONValue, to after: JSONValue) {
+            var write = RecordedWrite(ObjectWrite(from: before, to: after), result: after)
+            count += 1
+            write.id = "w\(count)"
+            write.at = Fixture.now + .seconds(second)
+            watch.add(write)
+            pass(0)
+        }
+
+        mutating func editSettings() {
+            let map = WriteWorld.object("ConfigMap", ["metadata": ["name": "settings"], "data": ["mode": "a"]])
+            write(from: map, to: map.merging(patch: ["data": ["mode": "b"]]))
+        }
+
+        /// Reads every ten seconds.
+        mutating func pass(_ seconds: Int) {
+            for time in stride(from: second, through: second + seconds, by: 10) {
+                var reading = WorkloadReading(TargetKind(group: "apps", name: "Deployment"), web)
+                let now = Fixture.now + .seconds(time)
+                if watch.needsPods(of: reading, isThorough: true, at: now) { reading.selected = pods.map(PodView.init) }
+                reports += watch.advance(seeing: [reading], at: now).map { (time, $0.regression) }
+                results.merge(watch.takeChanges()) { $1 }
+            }
+            second += seconds
+        }
+    }
+
+    private static let probe: JSONValue = ["readinessProbe": ["httpGet": ["port": 81]]]
+
+    @Test(
+        "a failing new pod is reported once, within two minutes, and without its message",
+        arguments: [
+            (["image": "web:missing"], waiting("ImagePullBackOff"), "cannot pull an image"),
+            (["command": ["nothing"]], waiting("RunContainerError"), "cannot start a container"),
+            (["resources": ["limits": ["memory": "5Mi"]]], crashed(at: 2, "OOMKilled"), "OOMKilled"),
+            (probe, [:], "did not become ready"),
+        ] as [(JSONValue, JSONValue, String)])
+    func failure(patch: JSONValue, status: JSONValue, text: String) throws {
+        var shop = Shop()
+        shop.write(patch)
+        shop.pods.append(Self.pod(status))
+        shop.pass(2_000)
+        let report = try #require(shop.reports.first)
+        #expect(shop.reports.count == 1 && report.second <= 120 && shop.results["w1"]?.result == .regressed)
+        #expect(report.regression.message.contains(text) && !report.regression.message.contains("hunter2"))
+    }
+
+    @Test("a ConfigMap and the restart after it are one regression, but a missing image is not blamed on a ConfigMap")
+    func configuration() {
+        for (status, suspects) in [(Self.crashed(at: 5), ["w2", "w1"]), (Self.waiting("ErrImagePull"), ["w2"])] {
+            var shop = Shop()
+            shop.editSettings()
+            shop.write(["image": "web:2"])
+            shop.pods.append(Self.pod(status))
+            shop.pass(2_000)
+            #expect(shop.reports.map(\.regression.writes) == [suspects])
+        }
+    }
+
+    @Test("pods that stop being ready after a change of their ConfigMap are a regression")
+    func mounted() {
+        var shop = Shop()
+        shop.editSettings()
+        let unready: JSONValue = [["type": "Ready", "status": "False", "lastTransitionTime": Self.time(60)]]
+        shop.pass(60)
+        shop.pods = shop.pods.map { $0.merging(patch: ["status": ["conditions": unready]]) }
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w1"]])
+    }
+
+    @Test(
+        "a model server that loads for ten minutes is no regression, also if its probe is new",
+        arguments: [false, true])
+    func slowStart(hasNewProbe: Bool) {
+        var shop = Shop()
+        let gpu: JSONValue = [
+            "spec": ["containers": [["name": "web", "resources": ["limits": ["nvidia.com/gpu": "1"]]]]]
+        ]
+        shop.write(hasNewProbe ? Self.probe : ["image": "model:2"])
+        shop.pods = [Self.pod([:], gpu), Self.pod([:], gpu)]
+        shop.pass(630)
+        #expect(shop.results["w1"]?.result == .observing)
+        shop.pods = [Self.pod(ready: 630), Self.pod(ready: 630)]
+        shop.pass(20)
+        #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .noRegression)
+    }
+
+    @Test("a pod that never becomes ready is reported in the end")
+    func neverReady() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.pods.append(Self.pod())
+        shop.pass(2_000)
+        #expect(shop.reports.map(\.second) == [930])
+    }
+
+    @Test("a lost node, its replacement pods and a failure that passes are no regression")
+    func lostNode() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.pods.append(Self.pod(Self.waiting("ErrImagePull")))
+        shop.pass(20)
+        let lost: JSONValue = [
+            ["type": "Ready", "status": "False", "lastTransitionTime": Self.time(30)],
+            ["type": "ContainersReady", "status": "True"],
+        ]
+        shop.pods = [Self.pod([:], ["status": ["conditions": lost]]), Self.pod([:], ["spec": ["nodeName": .null]])]
+        shop.pass(2_000)
+        #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .notReady)
+    }
+
+    @Test("a workload that was already failing regresses only if it loses more ready pods", arguments: [false, true])
+    func alreadyBroken(losesMore: Bool) {
+        var shop = Shop()
+        let broken = Self.pod(Self.waiting("ImagePullBackOff"))
+        shop.pods = [Self.old, Self.pod(created: -300, Self.waiting("ImagePullBackOff"))]
+        shop.write(["image": "web:also-missing"])
+        shop.pods = [losesMore ? broken : Self.old, broken]
+        shop.pass(700)
+        #expect(shop.results["w1"]?.result == (losesMore ? .regressed : .notReady))
+    }
+
+    @Test("what fails after a person's change of the template is not the agent's regression")
+    func otherWriter() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.container["image"] = "web:of-a-person"
+        shop.pods.append(Self.pod(Self.waiting("ImagePullBackOff")))
+        shop.pass(200)
+        #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .superseded)
+    }
+
+    @Test("an earlier write is cleared by a minute of ready pods, and else shares the regression", arguments: [10, 60])
+    func twoWrites(gap: Int) {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.pass(gap)
+        shop.write(["image": "web:missing"])
+        shop.pods.append(Self.pod(created: gap, Self.waiting("ImagePullBackOff")))
+        shop.pass(100)
+        #expect(shop.reports.map(\.regression.writes) == [gap < 60 ? ["w2", "w1"] : ["w2"]])
+    }
+
+    @Test("an open circuit breaker asks for approval until its cooldown ends, except for the agent's reverts")
+    func breaker() throws {
+        var world = try WriteWorld("{allow: [{actions: [SetImage]}], autonomy: {circuitBreaker: {regressions: 2}}}")
+        let terms = ["guard": try CircuitBreaker(json: ["regressions": 2])]
+        var agent = AgentConfig(metadata: ObjectMeta(name: "helper"), spec: AgentConfigSpec())
+        agent.spec.riskClass = .changeMaking
+        func image(from old: Int, to new: Int) -> ObjectWrite {
+            let objects = [old, new].map { WriteWorld.web(container: ["image": .string("example.com:5000/web:\($0)")]) }
+            return ObjectWrite(from: objects[0], to: objects[1])
+        }
+        func request(_ write: ObjectWrite) -> ChangeRequest {
+            var request = world.request(write)
+            request.agent = RequestingAgent(agent, admitted: agent.spec)
+            return request
+        }
+        func decision(_ write: ObjectWrite) -> Decision {
+            Gate.assess(request(write), in: world.context).verdict.decision
+        }
+        world.record(request(image(from: 1, to: 2)))
+        for (id, expected) in [("a", Decision.allow), ("a", .allow), ("b", .requireApproval)] {
+            var regression = Regression()
+            (regression.at, regression.writes, regression.policies) = (world.now, [id], ["guard"])
+            _ = agent.status.add(regression, breakers: terms)
+            #expect(decision(image(from: 2, to: 3)) == expected)
+        }
+        #expect(decision(image(from: 2, to: 1)) == .allow)
+        world.record(request(image(from: 2, to: 1)))
+        #expect(decision(image(from: 1, to: 2)) == .requireApproval, "a revert is not reverted")
+        world.now = world.now + .seconds(1_800)
+        #expect(decision(image(from: 2, to: 3)) == .allow)
+        world = try WriteWorld("{allow: [{actions: [SetImage]}], autonomy: {circuitBreaker: {failures: 1}}}")
+        #expect(decision(image(from: 2, to: 3)) == .allow, "a policy that counts no regressions keeps its verdicts")
+    }
+}
