@@ -276,7 +276,7 @@ def both_replicas(cluster: Cluster) -> None:
     """The API server keeps its connections, so each replica is chosen while no connection to another one is open."""
     with _only_labelled_replicas(cluster):
         _scale_controllers(cluster, 2)
-        leader, follower = eventually(lambda: _leader_and_follower(cluster))
+        leader, follower = eventually(lambda: leader_and_follower(cluster))
         for pod, replicas in (follower, 2), (leader, 3):
             cluster.admin.run("kubectl", "label", "pod", pod, f"{ANSWERS}=true", "-n", SYSTEM)
             _wait_until_judged(cluster)
@@ -286,7 +286,7 @@ def both_replicas(cluster: Cluster) -> None:
             # The budget is used up. Reviews that wait for their proofs must not block them.
             for result in _scale_together(cluster, 4):
                 expect_text(result.stderr, DENIED, "budget")
-            expect("the leader", eventually(lambda: _leader_and_follower(cluster))[0], leader)
+            expect("the leader", eventually(lambda: leader_and_follower(cluster))[0], leader)
             if pod == follower:
                 cluster.admin.run("kubectl", "delete", "pod", follower, "-n", SYSTEM)
 
@@ -426,7 +426,7 @@ def _scale_controllers(cluster: Cluster, replicas: int) -> None:
     eventually(lambda: expect("the number of controllers", len(release.controller_pods(cluster)), replicas))
 
 
-def _leader_and_follower(cluster: Cluster) -> tuple[str, str]:
+def leader_and_follower(cluster: Cluster) -> tuple[str, str]:
     holders = " ".join(
         lease["spec"].get("holderIdentity", "") for lease in cluster.admin.get(SYSTEM, "leases")["items"]
     )

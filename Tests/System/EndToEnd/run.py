@@ -1,6 +1,6 @@
 """The checks of an installation on a node, in their order.
 
-Scripts/suites/e2e calls this: run.py FOLDER ON_NODE [--upgrade]
+Scripts/suites/e2e calls this: run.py FOLDER ON_NODE [--upgrade | --regressions]
 """
 
 import subprocess
@@ -13,6 +13,7 @@ import agents
 import certificate
 import operation
 import recovery
+import regressions
 import story
 from cluster import Cluster, Failure
 from upgrade import Upgrade
@@ -75,6 +76,10 @@ GROUPS = [
         ("direct writes: without controllers the agent is refused, and a person works", agents.outage),
         ("direct writes: the follower and the leader give the same verdicts", agents.both_replicas),
     ],
+]
+
+# They leave the controllers stopped.
+LAST_GROUPS = [
     [
         ("all controllers stop", operation.stop_controllers),
         ("without controllers, nobody can write another requester's name", operation.no_other_requester),
@@ -89,6 +94,14 @@ RECOVERY = [
     ("recovery: a pool has a lease and four machines, and a task waits", recovery.prepare),
     ("recovery: in a new installation, a pool without its status keeps its machines", recovery.new_uids),
     ("recovery: interlock restore recovers the lease, the spend and the tasks", recovery.restore),
+]
+# Their pods run the shell in the pause image, which only the node in Linux namespaces has.
+REGRESSIONS = [
+    ("regressions: seven services run, and an agent may change them", regressions.prepare),
+    ("regressions: five bad writes pass, history lists them, and the leader is deleted", regressions.break_services),
+    ("regressions: each is reported once within two minutes, and a slow start is not", regressions.reported),
+    ("regressions: the agent is warned, and its circuit breaker lets only a revert pass", regressions.breaker),
+    ("regressions: during a halt, one rollback brings all five back", regressions.roll_back),
 ]
 SNAPSHOT = ("recovery: after an etcd restore, the machines and the spend are the same", recovery.etcd_snapshot)
 
@@ -124,9 +137,13 @@ def main(work, on_node, *options):
     if "--upgrade" in options:
         checks = [PREPARING, *Upgrade(operation.EARLIER).checks()]
         return report(run_group(cluster, checks), len(checks))
-    if not cluster.has_snapshots:
-        print("skipped: the etcd restore needs E2E_NODE=node")
-    groups = [*GROUPS, RECOVERY + ([SNAPSHOT] if cluster.has_snapshots else [])]
+    if cluster.has_snapshots:
+        groups = [*GROUPS, REGRESSIONS, *LAST_GROUPS, [*RECOVERY, SNAPSHOT]]
+    else:
+        print("skipped: the regressions and the etcd restore need E2E_NODE=node")
+        groups = [*GROUPS, *LAST_GROUPS, RECOVERY]
+    if "--regressions" in options:
+        groups = [REGRESSIONS]
     passed = run_group(cluster, FOUNDATIONS)
     if passed == len(FOUNDATIONS):
         passed += sum(run_group(cluster, checks) for checks in groups)
