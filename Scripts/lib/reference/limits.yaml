@@ -233,7 +233,21 @@ Direct writes:
   source: [VerdictGroup+Making.swift, 'maximumSampleBytes: Int = ']
   unit: bytes
   past: previews list it as not evaluated
-- what: daily counts of writes in either
+- what: writes that passed, in a VerdictRecord
+  source: [VerdictRecord/VerdictRecord.swift, 'maximumWrites: Int = ']
+  past: the oldest of the most frequent type are dropped, and `history` says so
+- what: size of these writes
+  source: [VerdictRecord/VerdictRecord.swift, 'maximumWriteBytes: Int = ']
+  unit: bytes
+  past: the oldest of the largest type are dropped, and `history` says so
+- what: size of the previous values of one write
+  source: [RecordedWrite+Making.swift, 'maximumFieldBytes: Int = ']
+  unit: bytes
+  past: it cannot be rolled back
+- what: workloads that are observed after a write to a ConfigMap or a Service
+  source: [VerdictRecord/WriteObservation.swift, 'maximumWorkloads: Int = ']
+  past: the others are not observed
+- what: daily counts of writes in a VerdictRecord or in `status.writes`
   source: [GuardPolicy/WriteStatistics.swift, 'maximumCounts: Int = ']
   past: the oldest days keep only their totals
 - what: writes that were not allowed, in `status.writes`
