@@ -28,6 +28,13 @@ spec:
     expression: |-
       request.userInfo.?groups.orValue([]).exists(g, g in ['ai-agents'])
       || (request.userInfo.username.startsWith('system:serviceaccount:') && (oldObject == null || object.spec != oldObject.spec))
+  # Stopping must not be harder than starting, so an agent can still return its grant.
+  - name: not-the-return-of-a-grant
+    expression: |-
+      !(oldObject != null && oldObject.?status.?grant.hasValue() && object.spec.?suspend.orValue(false)
+        && !oldObject.spec.?suspend.orValue(false)
+        && [dyn(object.spec), dyn(oldObject.spec)].all(spec,
+          spec.all(k, k == 'suspend' || dyn(object.spec)[?k] == dyn(oldObject.spec)[?k])))
   variables:
   - name: match
     expression: "params.spec.?match.orValue({})"

@@ -1,6 +1,8 @@
 import InterlockAPI
+import InterlockClient
 import InterlockTestKit
 import JSON
+import KubeClient
 import KubeCore
 import Testing
 
@@ -29,6 +31,29 @@ struct GrantCommandTests {
             let revoked = try await shop.interlock("grant", "revoke", task.key.name, as: "alice")
             #expect(revoked.output.contains("revoked by alice"), "\(revoked.errors)")
             #expect(try await shop.interlock("grant", "list", as: "agent-bot").output.contains("Revoked"))
+        }
+    }
+
+    @Test("during a halt, an agent can return its grant, but neither extend nor resume it")
+    func returnedInHalt() async throws {
+        try await GuardedShop.run { shop, _ in
+            _ = try await shop.interlock(
+                "grant", "request", "--for", "2h", "--gpus", "8", "--budget", "90", "-m", "sweep", as: "agent-bot")
+            let task = try #require(try await shop.tasks().first)
+            try await shop.answer("approve", task)
+            try await shop.cluster.expect(AgentTask.self, task.key, to: "have a grant") { $0.status.grant != nil }
+            #expect(try await shop.interlock("halt", "shop-helper", "-m", "stop", "--yes", as: "admin").code == 0)
+            func edit(_ spec: JSONValue) async throws -> String? {
+                do throws(APIError) {
+                    _ = try await shop.agent.client.mergePatch(
+                        AgentTask.kind, namespace: "shop", name: task.key.name, patch: ["spec": spec])
+                    return nil
+                } catch { return error.status?.message }
+            }
+            #expect(try await edit(["suspend": true, "grant": ["gpus": 16]])?.contains("has halted agents") == true)
+            #expect(try await edit(["suspend": true]) == nil)
+            try await shop.cluster.expect(AgentTask.self, task.key, to: "end") { $0.status.grant?.endedAt != nil }
+            #expect(try await edit(["suspend": false])?.contains("has halted agents") == true)
         }
     }
 
