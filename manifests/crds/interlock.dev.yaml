@@ -12643,6 +12643,9 @@ spec:
                     message:
                       description: What fails, and after which change.
                       type: string
+                    doubtful:
+                      description: True if another cause is likely. No circuit breaker counts it then.
+                      type: boolean
                     policies:
                       description: Policies that matched the writes.
                       type: array
@@ -15628,6 +15631,7 @@ spec:
                             type: string
                             enum:
                             - Template
+                            - Restart
                             - Program
                             - ChangedProbe
                             - NewProbe

@@ -570,7 +570,7 @@ enum FullObjects {
           breakers:
           - {policy: gpu-guard, openedAt: "2026-11-21T10:09:59Z", until: "2026-11-21T10:39:59Z", closedAt: "2026-11-21T10:42:59Z"}
           regressions:
-          - {at: "2026-11-21T10:09:59Z", namespace: shop, kind: Deployment.apps, name: web, user: bot, writes: [w], message: m, policies: [p],
+          - {at: "2026-11-21T10:09:59Z", namespace: shop, kind: Deployment.apps, name: web, user: bot, writes: [w], message: m, doubtful: true, policies: [p],
              breakers: [{policy: p, openedAt: "2026-11-21T10:09:59Z", until: "2026-11-21T10:39:59Z", closedAt: "2026-11-21T10:42:59Z"}]}
         \(decided)
 

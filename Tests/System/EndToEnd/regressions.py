@@ -68,7 +68,8 @@ def prepare(cluster):
     admin.apply(*(each for name in names for each in _service(name)))
     manifests = admin.run("interlock", "agent", "onboard", NAME, "-n", NAMESPACE, "--allow-nothing")
     admin.run("kubectl", "apply", "-f", "-", text=manifests)
-    spec = {"enforcement": "Enforce", "allow": [{"actions": ["Any"], "kinds": ["Deployment.apps", "ConfigMap"]}]}
+    kinds = ["Deployment.apps", "StatefulSet.apps", "ConfigMap"]
+    spec = {"enforcement": "Enforce", "allow": [{"actions": ["Any"], "kinds": kinds}]}
     admin.run("kubectl", "patch", "guardpolicy", POLICY, "--type=merge", "-p", json.dumps({"spec": spec}))
     admin.run("kubectl", "create", "rolebinding", "alice", "--clusterrole=edit", "--user=alice", "-n", NAMESPACE)
     kubeconfig = eventually(lambda: admin.run("interlock", "agent", "kubeconfig", NAME, "-n", NAMESPACE))
@@ -120,12 +121,40 @@ def reported(cluster):
         expect("the writes that regressed", sorted(regressed), expected)
 
     eventually(outcomes)
+    expect_text(cluster.admin.attempt("interlock", "status", "-n", NAMESPACE).stdout, "regressed", "after write/")
 
 
 def breaker(cluster):
     error = _agent(cluster).refused(*_patch("healthy", env=[{"name": "LOAD", "value": "2"}]))
     expect_text(error, "Warning: Interlock: regression", "circuit breaker of policy")
     _agent(cluster).run(*_patch("healthy", env=[{"name": "LOAD", "value": "0"}]))
+
+
+def neighbors(cluster):
+    """A StatefulSet waits for its broken pod for ever, and a person's workload needs a ConfigMap of the agent."""
+    agent, place = _agent(cluster), ["-n", NAMESPACE]
+    settings, workload = _service("store")
+    workload["kind"] = "StatefulSet"
+    workload["spec"]["serviceName"] = "store"
+    cluster.admin.apply(settings, workload)
+    status = ["kubectl", "rollout", "status", "statefulset/store", *place, "--timeout=2m"]
+    cluster.admin.run(*status)
+    without_breaker = json.dumps({"spec": {"autonomy": None}})
+    cluster.admin.run("kubectl", "patch", "guardpolicy", POLICY, "--type=merge", "-p", without_breaker)
+    eventually(lambda: agent.run("kubectl", "create", "configmap", "shared", "--from-literal=KEY=value"))
+    agent.run("kubectl", "set", "image", "statefulset/store", "main=docker.io/library/pause:missing")
+    cluster.alice.run("kubectl", "set", "env", "deployment/healthy", "--from=configmap/shared", *place)
+    eventually(lambda: expect_text(cluster.admin.run("kubectl", "get", "pod/store-0", *place), "ErrImageNeverPull"))
+
+    def latest():
+        writes = _history(cluster)[:2]
+        expect("the latest writes", [write["name"] for write in writes], ["store", "shared"])
+        return [f"write/{write['id']}" for write in writes]
+
+    result = cluster.alice.attempt("interlock", "rollback", *eventually(latest), "--yes", *place)
+    expect_text(result.stdout, "Deployment healthy needs it", "so they are replaced: store-0")
+    cluster.admin.run(*status)
+    cluster.admin.get(NAMESPACE, "configmap/shared")
 
 
 def roll_back(cluster):

@@ -102,6 +102,7 @@ REGRESSIONS = [
     ("regressions: each is reported once within two minutes, and a slow start is not", regressions.reported),
     ("regressions: the agent is warned, and its circuit breaker lets only a revert pass", regressions.breaker),
     ("regressions: during a halt, one rollback brings all five back", regressions.roll_back),
+    ("regressions: a rollback frees a StatefulSet, and keeps a ConfigMap that a person uses", regressions.neighbors),
 ]
 SNAPSHOT = ("recovery: after an etcd restore, the machines and the spend are the same", recovery.etcd_snapshot)
 

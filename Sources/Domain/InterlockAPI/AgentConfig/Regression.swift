@@ -11,6 +11,7 @@ package struct Regression: SchemaObject {
     package var user: String = ""
     package var writes: [String] = []
     package var message: String = ""
+    package var isDoubtful: Bool?
     package var policies: [String] = []
     package var breakers: [OpenBreaker] = []
 
@@ -24,6 +25,7 @@ package struct Regression: SchemaObject {
         .required("user", \.user, "User who sent the latest of the writes."),
         .collection("writes", \.writes, "IDs of the writes that preceded it, the latest first.", .atomicItems),
         .required("message", \.message, "What fails, and after which change."),
+        .optional("doubtful", \.isDoubtful, "True if another cause is likely. No circuit breaker counts it then."),
         .collection("policies", \.policies, "Policies that matched the writes.", .atomicItems),
         .collection("breakers", \.breakers, "Circuit breakers that this regression opened.", .atomicItems),
     ]

@@ -17,7 +17,9 @@ package struct WriteObservation: SchemaObject {
 
     /// A part of a pod template, which decides how long its pods may take to become ready.
     package enum Aspect: String, SchemaEnum {
+        /// Any part except the time of a restart.
         case template = "Template"
+        case restart = "Restart"
         /// The image, the command or the environment.
         case program = "Program"
         case changedProbe = "ChangedProbe"

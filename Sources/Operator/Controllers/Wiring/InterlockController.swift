@@ -121,7 +121,9 @@ public final class InterlockController: Service {
                 namespace: configuration.namespace, stuck: { [weak health] in health?.stuck ?? [] }),
             configuration: configuration.escalations, clock: clock, isOnlyProcess: leadership == nil)
         services.owesNotification = { [escalations] in escalations.maySend(about: .task($0), uid: $1) }
-        observer = context.verdicts.map { [services] in WriteObserver($0, services: services, leadership: leadership) }
+        observer = context.verdicts.map { [services] in
+            WriteObserver($0, context: services.context, lock: services.lock, leadership: leadership)
+        }
         writes = WriteEndpoint(
             services: services, own: reading.client, leadership: leadership, health: health,
             configuration: configuration, clock: ContinuousClock())

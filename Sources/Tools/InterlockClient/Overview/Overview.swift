@@ -21,6 +21,8 @@ package struct Overview {
     package var objects: [NamedKind: Result<[ObjectBrief], ClientError>] = [:]
     /// Of workloads that belong to none of the `grants`, the earliest end first. Empty if `costs` cannot be read.
     package var leases: [WorkloadLease] = []
+    /// The direct writes of the last hour after which pods began to fail, the latest first.
+    package var regressed: Result<[PassedWrites.Entry], ClientError> = .success([])
     /// This month by namespace, and by policy.
     package var costs: Result<(whole: CostStatement, budgets: CostStatement), ClientError>
 
@@ -124,6 +126,11 @@ extension ClusterSession {
                     return PendingList.concerns($0) || $0.phase?.isInProgress == true
                 }
             }
+        }
+        let lastHour = PassedWrites.Filter(since: now + .seconds(-3_600))
+        overview.regressed = try await part {
+            try await passedWrites(in: try scope.get(), matching: lastHour).entries
+                .filter { $0.write.observation?.result == .regressed }
         }
         let grants: Set<String?> = Set(overview.grants.map { $0.grant?.id })
         overview.leases.removeAll { grants.contains($0.grant) }

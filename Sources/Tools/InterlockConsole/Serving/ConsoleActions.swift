@@ -112,7 +112,8 @@ struct ConsoleActions: Sendable {
         guard let first = failures.first else { return }
         let others: String = failures.count < steps.count(where: \.changesObject) ? "; the others were rolled back" : ""
         throw ClientError(
-            first.error.kind, "\(failures.map(\.title).inWords) could not be written: \(first.error.message)\(others)")
+            first.error.kind,
+            "\(failures.map(\.title).inWords) could not be rolled back completely: \(first.error.message)\(others)")
     }
 
     private func rollBack(_ form: [String: String]) async throws {

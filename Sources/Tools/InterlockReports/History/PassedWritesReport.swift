@@ -44,20 +44,20 @@ struct PassedWritesReport {
             + (write.observation(at: now)?.message.map { ["Outcome: \($0)"] } ?? [])
     }
 
-    var entries: [JSONValue] {
-        passed.entries.map { entry in
-            let write: RecordedWrite = entry.write
-            var object: JSONObject = [
-                "id": .string(write.id), "at": write.at.json, "user": .string(write.user),
-                "agent": .string(write.agent),
-                "verb": write.verb.json, "kind": write.kind.json, "namespace": .string(entry.namespace),
-                "name": .string(write.name), "change": .string(write.summary), "allowedBy": .string(write.allowedBy),
-                "fields": write.changes.json, "confirmed": .bool(write.isUnconfirmed != true),
-            ]
-            object["outcome"] = write.observation(at: now)?.result.json
-            object["outcomeMessage"] = write.observation(at: now)?.message?.json
-            object["noRollback"] = write.omission?.json
-            return .object(object)
-        }
+    var entries: [JSONValue] { passed.entries.map { Self.json(of: $0, at: now) } }
+
+    static func json(of entry: PassedWrites.Entry, at now: Timestamp) -> JSONValue {
+        let write: RecordedWrite = entry.write
+        var object: JSONObject = [
+            "id": .string(write.id), "at": write.at.json, "user": .string(write.user),
+            "agent": .string(write.agent),
+            "verb": write.verb.json, "kind": write.kind.json, "namespace": .string(entry.namespace),
+            "name": .string(write.name), "change": .string(write.summary), "allowedBy": .string(write.allowedBy),
+            "fields": write.changes.json, "confirmed": .bool(write.isUnconfirmed != true),
+        ]
+        object["outcome"] = write.observation(at: now)?.result.json
+        object["outcomeMessage"] = write.observation(at: now)?.message?.json
+        object["noRollback"] = write.omission?.json
+        return .object(object)
     }
 }

@@ -3,6 +3,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// `status -o json`. A part that cannot be read is missing, and `unreadable` has the reason under its name.
@@ -44,6 +45,11 @@ package enum OverviewDocument {
             document.add("leases", overview.leases.json)
             document.add("costsByPolicy", CostDocument.json(costs.budgets))
         case .failure(let error): unreadable["costs"] = .string(error.message)
+        }
+        switch overview.regressed {
+        case .success(let entries):
+            document.add("regressed", .array(entries.map { PassedWritesReport.json(of: $0, at: .systemNow()) }))
+        case .failure(let error): unreadable["regressed"] = .string(error.message)
         }
         if !unreadable.isEmpty { document.add("unreadable", .object(unreadable)) }
         return document

@@ -20,7 +20,7 @@ package struct OverviewReport {
 
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
-        let state = overview.health.flatMap(health) + stuck + halts + audits
+        let state = overview.health.flatMap(health) + stuck + regressed + halts + audits
         return [title, state, waiting + running + grants + leases + rollouts, pools + money + closings].paragraphs
     }
 
@@ -50,6 +50,19 @@ package struct OverviewReport {
         return facts.lines(
             "stuck", first(entries, of: overview.stuck.count, all: "status -A -o json"),
             style: worst.reason.isFailure ? .red : .yellow)
+    }
+
+    private var regressed: [String] {
+        guard case .success(let entries) = overview.regressed else {
+            // Without the role, the line about tasks has the same advice.
+            return isReadable(.task) ? forbidden("regressed", "the record of verdicts", "viewer") : []
+        }
+        let texts: [String] = entries.map { entry in
+            let failure: String = entry.write.observation?.message ?? ""
+            return
+                "after write/\(entry.write.id) in \(entry.namespace) at \(entry.write.at): \(printable(failure, limit: 200))"
+        }
+        return texts.isEmpty ? [] : facts.lines("regressed", first(texts, all: "history -A --since 1h"), style: .red)
     }
 
     private var halts: [String] {

@@ -48,6 +48,8 @@ struct WriteWatchTests {
         var watch = WriteWatch()
         var pods = [old, old]
         var second = 0
+        var settings: JSONValue = [:]
+        var endpoints: [String: [PodView]] = [:]
         var container: JSONValue = ["envFrom": [["configMapRef": ["name": "settings"]]]]
         var results: [String: WriteObservation] = [:]
         var reports: [(second: Int, regression: Regression)] = []
@@ -55,9 +57,10 @@ struct WriteWatchTests {
 
         var web: JSONValue {
             let ready = pods.count { PodView($0).isReady }
+            let spec: JSONValue = ["template": ["metadata": ["labels": ["app": "web"]]]]
             return WriteWorld.web(
                 replicas: 2, container: container,
-                ["status": ["replicas": pods.count.json, "readyReplicas": ready.json]])
+                ["spec": spec, "status": ["replicas": pods.count.json, "readyReplicas": ready.json]])
         }
 
         mutating func write(_ patch: JSONValue) {
@@ -66,13 +69,19 @@ struct WriteWatchTests {
             write(from: before, to: web)
         }
 
-        mutating func write(from before: JSONValue, to after: JSONValue) {
-            var write = RecordedWrite(ObjectWrite(from: before, to: after), result: after)
+        mutating func write(from before: JSONValue?, to after: JSONValue) {
+            add(RecordedWrite(ObjectWrite(from: before, to: after), result: after))
+            pass(0)
+        }
+
+        mutating func delete(_ object: JSONValue) { add(RecordedWrite(ObjectWrite(deleting: object), result: nil)) }
+
+        private mutating func add(_ recorded: RecordedWrite) {
+            var write = recorded
             count += 1
             write.id = "w\(count)"
             write.at = Fixture.now + .seconds(second)
             watch.add(write)
-            pass(0)
         }
 
         mutating func editSettings() {
@@ -86,7 +95,8 @@ struct WriteWatchTests {
                 var reading = WorkloadReading(TargetKind(group: "apps", name: "Deployment"), web)
                 let now = Fixture.now + .seconds(time)
                 if watch.needsPods(of: reading, isThorough: true, at: now) { reading.selected = pods.map(PodView.init) }
-                reports += watch.advance(seeing: [reading], at: now).map { (time, $0.regression) }
+                if watch.needsConfigMaps(of: reading) { reading.note(configMap: settings) }
+                reports += watch.advance(seeing: [reading], endpoints: endpoints, at: now).map { (time, $0.regression) }
                 results.merge(watch.takeChanges()) { $1 }
             }
             second += seconds
@@ -151,6 +161,75 @@ struct WriteWatchTests {
         shop.pods = [Self.pod(ready: 630), Self.pod(ready: 630)]
         shop.pass(20)
         #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .noRegression)
+    }
+
+    @Test("an outage after a new ConfigMap and the deletion of the last pod is reported, although no older pod is left")
+    func deletedPod() {
+        var shop = Shop()
+        shop.pods = [Self.pod()]
+        shop.editSettings()
+        shop.delete(Self.old.merging(patch: ["apiVersion": "v1", "kind": "Pod", "metadata": ["name": "web-a-1"]]))
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w2", "w1"]])
+    }
+
+    @Test("a workload that is deleted and created again is compared with the deleted one")
+    func replaced() {
+        var shop = Shop()
+        shop.delete(shop.web)
+        shop.pods = [Self.pod(Self.waiting("ErrImagePull"))]
+        shop.write(from: nil, to: shop.web)
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w2", "w1"]])
+    }
+
+    @Test("replicas that fail beside ready ones are no regression, and a person's ConfigMap keeps the breaker out")
+    func otherCause() throws {
+        var shop = Shop()
+        shop.write(from: shop.web.merging(patch: ["spec": ["replicas": 1]]), to: shop.web)
+        shop.pods.append(Self.pod(Self.crashed(at: 5)))
+        shop.pass(120)
+        #expect(shop.reports.isEmpty)
+
+        shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.settings = ["metadata": ["name": "settings", "managedFields": [["time": Self.time(20)]]]]
+        shop.pods = [Self.pod(created: 25, Self.crashed(at: 30))]
+        shop.pass(120)
+        var regression = try #require(shop.reports.first?.regression)
+        #expect(regression.message.contains("its ConfigMap settings was also changed"))
+        regression.policies = ["guard"]
+        var status = AgentConfigStatus()
+        #expect(
+            status.add(regression, breakers: ["guard": try CircuitBreaker(json: ["regressions": 1])])?.breakers == [])
+    }
+
+    @Test(
+        "a Service that selects no pod, or names a port that no pod has, is a regression",
+        arguments: [
+            (["selector": ["app": "typo"]], "selects no ready pod"),
+            (["ports": [["port": 80, "targetPort": "htpp"]]], "targets the port \"htpp\""),
+            (["ports": [["port": 80, "targetPort": 81]]], nil),
+        ] as [(JSONValue, String?)])
+    func service(patch: JSONValue, text: String?) {
+        var shop = Shop()
+        let service = WriteWorld.object(
+            "Service", ["spec": ["selector": ["app": "web"], "ports": [["port": 80, "targetPort": 80]]]])
+        shop.endpoints["web"] = patch["selector"] == nil ? [PodView(Self.old)] : []
+        shop.write(from: service, to: service.merging(patch: ["spec": patch]))
+        shop.pass(700)
+        #expect(shop.results["w1"]?.result == (text == nil ? .noRegression : .regressed))
+        #expect(shop.results["w1"]?.message?.contains(text ?? "2 of 2") == true)
+    }
+
+    @Test("a repaired Service is judged by the workload that it selects now")
+    func repairedService() {
+        var shop = Shop()
+        let service = WriteWorld.object("Service", ["spec": ["selector": ["app": "typo"]]])
+        shop.endpoints["web"] = [PodView(Self.old)]
+        shop.write(from: service, to: service.merging(patch: ["spec": ["selector": ["app": "web"]]]))
+        shop.pass(700)
+        #expect(shop.results["w1"]?.message?.contains("Deployment web had 2 of 2") == true)
     }
 
     @Test("a pod that never becomes ready is reported in the end")

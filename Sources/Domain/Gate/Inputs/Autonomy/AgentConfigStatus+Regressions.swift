@@ -11,10 +11,10 @@ extension AgentConfigStatus {
             return nil
         }
         var regression: Regression = regression
-        for policy in regression.policies {
+        for policy in regression.policies where regression.isDoubtful != true {
             guard let breaker = terms[policy], let limit = breaker.regressions else { continue }
             let earlier: Int = regressions.count {
-                $0.policies.contains(policy) && $0.at + breaker.window.duration > regression.at
+                $0.isDoubtful != true && $0.policies.contains(policy) && $0.at + breaker.window.duration > regression.at
             }
             guard earlier + 1 >= limit else { continue }
             var opened = OpenBreaker()

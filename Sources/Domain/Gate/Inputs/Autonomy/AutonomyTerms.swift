@@ -44,9 +44,9 @@ extension AutonomyTerms {
     public func hold(on activity: AgentActivity, at now: Timestamp) -> AutonomyHold? {
         let agent = "agent \(activity.agent)"
         if limits.circuitBreaker?.failedTasks != nil,
-            let open = activity.breakers.first(where: { $0.policy == policy && $0.isOpen })
+            let breaker = activity.breakers.first(where: { $0.policy == policy && $0.isOpen })
         {
-            if let end = open.until, end > now {
+            if let end = breaker.until, end > now {
                 return AutonomyHold(
                     message: """
                         \(agent) must wait until \(end): its tasks failed, so policy \(policy) opened its circuit breaker

@@ -54,10 +54,14 @@ extension EffectSearch {
     }
 
     static func mentions(_ configMap: String, in value: JSONValue?) -> Bool {
-        if let elements = value?.arrayValue { return elements.contains { mentions(configMap, in: $0) } }
-        return value?.objectValue?.contains { key, member in
+        configMaps(in: value).contains(configMap)
+    }
+
+    static func configMaps(in value: JSONValue?) -> [String] {
+        if let elements = value?.arrayValue { return elements.flatMap { configMaps(in: $0) } }
+        return (value?.objectValue ?? [:]).flatMap { key, member -> [String] in
             ["configMap", "configMapRef", "configMapKeyRef"].contains(key)
-                ? member["name"] == .string(configMap) : mentions(configMap, in: member)
-        } == true
+                ? [member["name"]?.stringValue].compactMap(\.self) : configMaps(in: member)
+        }
     }
 }

@@ -12,6 +12,7 @@ package struct WorkloadReading: Sendable {
     let object: JSONValue
     /// Those that its selector matches; nil if they were not read.
     package var selected: [PodView]?
+    private(set) var configMapChanges: [String: Timestamp] = [:]
 
     package init(_ kind: TargetKind, _ object: JSONValue) {
         self.kind = kind
@@ -66,8 +67,36 @@ package struct WorkloadReading: Sendable {
     func isBehind(_ write: RecordedWrite) -> Bool {
         let template: PodView = PodView.template(in: object["spec"])
         if write.kind == .configMap { return EffectSearch.mentions(write.name, in: template.spec) }
-        let selector: [String: String] = write.observation?.selector ?? [:]
-        return !selector.isEmpty && LabelSelector(matchLabels: selector).matches(template.labels)
+        let before: [String: String] = write.observation?.selector ?? [:]
+        var after: [String: String] = before
+        for field in write.changes where field.path.hasPrefix("/spec/selector/") {
+            after[ChangedField.steps(of: field.path).last ?? ""] = field.to?.stringValue
+        }
+        return [before, after].contains { !$0.isEmpty && LabelSelector(matchLabels: $0).matches(template.labels) }
+    }
+
+    /// Whether a Deployment that is unavailable now became so after this time.
+    private func wasAvailable(at time: Timestamp) -> Bool {
+        let condition: JSONValue? = status?["conditions"]?.arrayValue?.first { $0["type"] == "Available" }
+        let change: Timestamp? = condition?["lastTransitionTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        return condition?["status"] == "False" && change.map { $0 >= time } == true
+            && PodView(object).createdAt ?? time < time
+    }
+
+    /// The names of the ConfigMaps that its pods read.
+    package var configMaps: [String] {
+        EffectSearch.configMaps(in: PodView.template(in: object["spec"]).spec).withoutRepetition
+    }
+
+    /// Notes when one of `configMaps` was last written.
+    package mutating func note(configMap: JSONValue) {
+        let times: [Timestamp] = (configMap[path: "metadata", "managedFields"]?.arrayValue ?? []).compactMap {
+            $0["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        }
+        // A ConfigMap is usually created together with its workload.
+        configMapChanges[PodView(configMap).name] = times.max().flatMap {
+            $0 == PodView(configMap).createdAt ? nil : $0
+        }
     }
 
     /// From its status.
@@ -94,17 +123,24 @@ package struct WorkloadReading: Sendable {
         var workload: ObservedWorkload = known ?? baseline
         if known == nil {
             // A restart can have replaced the older pods by now.
-            workload.ready = older.isEmpty ? ready : older.count - failing
+            workload.ready = older.isEmpty ? (wasAvailable(at: start) ? desired : ready) : older.count - failing
             workload.failing = cannotCreatePods ? unready : 0
         }
         workload.failing = max(workload.failing, failing)
-        // A pod that lost its readiness once seems to have taken longer than it did.
-        workload.startSeconds = older.compactMap(\.timeToReady).filter { $0 < WriteObservation.longestTime }.min()
-            .map { Int($0.components.seconds) }
+        workload.startSeconds = older.shortestStart ?? workload.startSeconds
+        // The deletion of a pod does not show its workload.
+        if workload.template.isEmpty { workload.template = template }
         return workload
     }
 }
 
 extension ObservedWorkload {
     var title: String { "\(kind.name) \(name)" }
+}
+
+extension [PodView] {
+    /// In seconds. A pod that lost its readiness once seems to have taken longer than it did.
+    var shortestStart: Int? {
+        compactMap(\.timeToReady).filter { $0 < WriteObservation.longestTime }.min().map { Int($0.components.seconds) }
+    }
 }

@@ -37,8 +37,28 @@ extension WriteObservation {
         workloads = [WorkloadReading(kind, object).baseline]
     }
 
+    /// For a deletion, which can be the first step of a change: a workload is created again, or a pod with a new ConfigMap.
+    init?(deleting object: JSONValue, kind: TargetKind) {
+        self.init()
+        let pod = PodView(object)
+        if WorkloadReading.kinds.contains(kind) {
+            workloads = [WorkloadReading(kind, object).baseline]
+        } else if kind == .pod, let owner = WorkloadReading.kinds.first(where: { $0.name == pod.workload?.kind }) {
+            var workload = ObservedWorkload()
+            workload.kind = owner
+            workload.name = pod.workload?.name ?? ""
+            workload.ready = pod.isReady ? 1 : 0
+            workload.failing = 1 - workload.ready
+            workload.startSeconds = [pod].shortestStart
+            workloads = [workload]
+        } else if kind != .configMap {
+            return nil
+        }
+    }
+
     private static func aspects(of field: ChangedField) -> [Aspect] {
         guard field.steps.starts(with: ["spec", "template"]) else { return [] }
+        if field.steps.last == WrittenContent.restartAnnotation { return [.restart] }
         let steps: Set<String> = Set(field.steps)
         if let probe = field.steps.firstIndex(where: { $0.hasSuffix("Probe") }) {
             return [.template, probe == field.steps.count - 1 && field.before == nil ? .newProbe : .changedProbe]

@@ -32,10 +32,10 @@ package struct WriteWatch: Sendable {
                 conclude(earlier, .noRegression, "its pods were ready until the next write")
             }
         }
-        var open: RecordedWrite = write
-        open.changes = write.kind == .service ? write.changes : []
-        open.sealed = nil
-        writes.insert(open, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
+        var watched: RecordedWrite = write
+        watched.changes = write.kind == .service ? write.changes : []
+        watched.sealed = nil
+        writes.insert(watched, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
         guard writes.count > VerdictRecordStatus.maximumWrites else { return }
         // A flood must not end the observation of another target.
         let titles: [String] = writes.reversed().map(\.title)
@@ -63,20 +63,23 @@ package struct WriteWatch: Sendable {
         }
     }
 
-    /// The names of the Services whose selectors were changed.
-    package var services: Set<String> { Set(writes.filter(\.changesSelector).map(\.name)) }
+    /// The names of the Services whose selectors or ports were changed.
+    package var services: Set<String> { Set(writes.filter(\.changesEndpoints).map(\.name)) }
 
     /// - Parameter isThorough: whether to include workloads whose status shows no problem. Only their pods show restarts.
     package func needsPods(of workload: WorkloadReading, isThorough: Bool, at now: Timestamp) -> Bool {
         writes.contains { write in
             guard write.observation?.isMeasured == true else {
-                return write.title == workload.title || workload.isBehind(write)
+                return write.observes(workload.title) || workload.isBehind(write)
             }
             return write.observes(workload.title)
                 && (isThorough || !workload.isSettled || failingSince[workload.title] != nil
                     || now >= write.at + WriteObservation.time)
         }
     }
+
+    /// Only a failure needs the times of the workload's ConfigMaps.
+    package func needsConfigMaps(of workload: WorkloadReading) -> Bool { failingSince[workload.title] != nil }
 
     // MARK: Deciding
 
@@ -89,10 +92,10 @@ package struct WriteWatch: Sendable {
 
     /// - Parameters:
     ///   - workloads: all of `kinds`, with the pods that `needsPods` asked for.
-    ///   - emptyServices: those of `services` that select no ready pod.
+    ///   - endpoints: the ready pods that each of `services` selects.
     /// - Returns: the regressions that this reading confirms, with their agents. They lack their namespace.
     package mutating func advance(
-        seeing workloads: [WorkloadReading], emptyServices: Set<String> = [], at now: Timestamp
+        seeing workloads: [WorkloadReading], endpoints: [String: [PodView]] = [:], at now: Timestamp
     )
         -> [(agent: String, regression: Regression)]
     {
@@ -107,13 +110,16 @@ package struct WriteWatch: Sendable {
             guard let reading = readings[title], reading.template == expected else {
                 failingSince[title] = nil
                 foreignSince[title] = foreignSince[title] ?? now
-                if now - (foreignSince[title] ?? now) >= Self.foreignConfirmation {
-                    release(title, because: "\(title) was \(readings[title] == nil ? "deleted" : "changed") since")
+                // The agent may be about to create what it has deleted.
+                let isAwaited: Bool = own.last?.verb == .delete && own.last?.title == title
+                if now - (foreignSince[title] ?? now) >= (isAwaited ? Self.clearingTime : Self.foreignConfirmation) {
+                    release(
+                        title, because: "\(title) \(readings[title] == nil ? "no longer exists" : "was changed since")")
                 }
                 continue
             }
             foreignSince[title] = nil
-            let failure = WorkloadFailure(of: reading, after: own, emptyServices: emptyServices, at: now)
+            let failure = WorkloadFailure(of: reading, after: own, endpoints: endpoints, at: now)
             failingSince[title] = failure.map { _ in failingSince[title] ?? now }
             if let failure { failures.append(failure) }
         }
@@ -151,9 +157,10 @@ package struct WriteWatch: Sendable {
             rest.removeAll { $0.writes.contains(where: first.writes.contains) }
             let suspects: [RecordedWrite] = writes.filter { write in related.contains { $0.writes.contains(write) } }
             guard let latest = suspects.last else { continue }
-            let text: String = related.prefix(5).map(\.text).joined(separator: "; ")
-            regressions.append((latest.agent, Regression(of: first.workload, text, after: suspects, at: now)))
-            for write in suspects { conclude(write, .regressed, text) }
+            regressions.append((latest.agent, Regression(of: related, after: suspects, at: now)))
+            for write in suspects {
+                conclude(write, .regressed, related.text + (related.doubt.map { "; \($0)" } ?? ""))
+            }
             // The workload's other writes must not report the same failure again.
             for title in related.map(\.workload.title) {
                 release(title, because: "\(title) failed after another write")

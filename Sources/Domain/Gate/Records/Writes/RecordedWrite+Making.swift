@@ -22,6 +22,7 @@ extension RecordedWrite {
         name = object?[path: "metadata", "name"]?.stringValue ?? write.target.name
         uidDigest = object?[path: "metadata", "uid"]?.stringValue.map(WithheldUID.digest)
         omission = Self.omission(of: write, subresource: subresource)
+        if verb == .delete, let object { observation = WriteObservation(deleting: object, kind: kind) }
         guard omission == nil, let object else { return }
         if verb == .create {
             contentDigest = Self.digest(ofCreated: object, kind: kind)

@@ -67,7 +67,9 @@ struct AgentAutonomy: Sendable {
     func end(_ task: AgentTask, hasFailed: Bool, at now: Timestamp) async throws {
         let key = context.cluster.agentKey(of: task)
         let breakers = breakers
-        guard let session = task.status.session?.id, !breakers.isEmpty else { return }
+        guard let session = task.status.session?.id, breakers.values.contains(where: { $0.failedTasks != nil }) else {
+            return
+        }
         // Retry on conflicts, because the agent's own reconciler writes the same status.
         for _ in 0..<5 {
             guard let agent = try await liveAgent(key) else { return }

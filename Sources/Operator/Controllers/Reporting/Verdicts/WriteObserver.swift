@@ -41,16 +41,19 @@ actor WriteObserver {
         let watches: Mutex<[String: WriteWatch]> = Mutex([:])
     }
 
-    private let services: ControllerServices
+    /// With the client of a process that needs no election.
+    private let context: ControllerContext
+    private let admissionLock: AdmissionLock
     private let leadership: Leadership?
     private let queue: VerdictQueue
     private let arrivals: Arrivals = Arrivals()
     private let lock: AsyncLock = AsyncLock()
     private var term: Term?
 
-    init(_ queue: VerdictQueue, services: ControllerServices, leadership: Leadership?) {
+    init(_ queue: VerdictQueue, context: ControllerContext, lock: AdmissionLock, leadership: Leadership?) {
         self.queue = queue
-        self.services = services
+        self.context = context
+        admissionLock = lock
         self.leadership = leadership
         queue.onWrite { [arrivals] write, namespace in
             guard write.observation?.result == .observing else { return }
@@ -61,7 +64,7 @@ actor WriteObserver {
     /// Runs until the service group shuts down or the task is cancelled.
     nonisolated func run() async {
         await cancelWhenGracefulShutdown { [self] in
-            for cache in services.context.cluster.caches where await !cache.waitUntilSynced() { return }
+            for cache in context.cluster.caches where await !cache.waitUntilSynced() { return }
             while true {
                 await round()
                 do { try await Task.sleep(for: .milliseconds(500)) } catch { return }
@@ -72,7 +75,7 @@ actor WriteObserver {
     /// Reads the namespaces that are due.
     func round() async {
         await lock.withLock {
-            var context: ControllerContext = services.context
+            var context: ControllerContext = context
             if let leadership {
                 guard let lead = leadership.admitting else { return term = nil }
                 context.use(lead.client)
@@ -131,11 +134,11 @@ actor WriteObserver {
             var next: WriteWatch = watched.watch
             let workloads: [WorkloadReading] = try await workloads(
                 of: next, isThorough: watched.readings.isMultiple(of: 3), in: namespace, context)
-            let empty: Set<String> = try await emptyServices(among: next.services, in: namespace, context)
-            for (agent, var regression) in next.advance(seeing: workloads, emptyServices: empty, at: now) {
+            let endpoints: [String: [PodView]] = try await endpoints(of: next.services, in: namespace, context)
+            for (agent, var regression) in next.advance(seeing: workloads, endpoints: endpoints, at: now) {
                 regression.namespace = namespace
                 let uid: String? = workloads.first { $0.kind == regression.kind && $0.name == regression.name }?.uid
-                try await RegressionReporter(context: context, lock: services.lock)
+                try await RegressionReporter(context: context, lock: admissionLock)
                     .report(regression, of: agent, workloadUID: uid ?? "")
             }
             // Only now, so that a regression whose report failed is found again.
@@ -146,9 +149,9 @@ actor WriteObserver {
             watched.watch.expire(at: now, because: "Interlock could not read the workloads; run interlock doctor")
             warn(of: error, in: namespace)
         }
-        pause = max(pause, min((.now - start) * 9, .seconds(30)))
-        watched.pausedUntil = now + pause
-        watched.nextReading = now + max(pause, Self.interval)
+        let length: Duration = .now - start
+        watched.pausedUntil = now + max(pause, length * 3)
+        watched.nextReading = now + max(Self.interval, min(length * 9, .seconds(30)))
     }
 
     private func workloads(of watch: WriteWatch, isThorough: Bool, in namespace: String, _ context: ControllerContext)
@@ -163,31 +166,36 @@ actor WriteObserver {
                     reading.selected = try await context.client.list(.pod, in: namespace, labelled: reading.labelQuery)
                         .map(PodView.init)
                 }
+                for name in watch.needsConfigMaps(of: reading) ? reading.configMaps.prefix(10) : [] {
+                    let reference = ResourceReference(
+                        kind: .configMap, key: ObjectKey(namespace: namespace, name: name))
+                    if let configMap = try await context.client.get(reference) { reading.note(configMap: configMap) }
+                }
                 readings.append(reading)
             }
         }
         return readings
     }
 
-    private func emptyServices(among names: Set<String>, in namespace: String, _ context: ControllerContext)
-        async throws -> Set<String>
+    private func endpoints(of names: Set<String>, in namespace: String, _ context: ControllerContext)
+        async throws -> [String: [PodView]]
     {
-        guard !names.isEmpty else { return [] }
+        guard !names.isEmpty else { return [:] }
         let kind = ResourceKind(group: "", version: "v1", kind: "Service", plural: "services")
-        var empty: Set<String> = []
+        var endpoints: [String: [PodView]] = [:]
         for service in try await context.client.list(kind, in: namespace, labelled: nil) {
             guard let name = service[path: "metadata", "name"]?.stringValue, names.contains(name),
                 let query = WorkloadReading.query(for: service[path: "spec", "selector"])
             else { continue }
             let pods: [JSONValue] = try await context.client.list(.pod, in: namespace, labelled: query)
-            if !pods.contains(where: { PodView($0).isServing }) { empty.insert(name) }
+            endpoints[name] = pods.map(PodView.init).filter(\.isServing)
         }
-        return empty
+        return endpoints
     }
 
     private func warn(of error: any Error, in namespace: String) {
         guard !Task.isCancelled else { return }
-        services.context.logger.warning(
+        context.logger.warning(
             "cannot observe the workloads behind direct writes; if this persists, run interlock doctor",
             metadata: ["namespace": "\(namespace)", "error": "\(error)"])
     }

@@ -7,6 +7,8 @@ import Synchronization
 /// Tells an agent of each regression once, with its next write. A new leader repeats those of the last hour.
 final class RegressionWarnings: Sendable {
     private static let time: Duration = .seconds(3_600)
+    /// More would bury the answer to the write itself.
+    private static let mostAtOnce: Int = 5
 
     // A mutex: reviews are answered at the same time.
     private let told: Mutex<[[String]: Timestamp]> = Mutex([:])
@@ -19,7 +21,7 @@ final class RegressionWarnings: Sendable {
             told = told.filter { now - $0.value < Self.time }
             let new: [Regression] = recent.filter { told[$0.writes] == nil }
             for regression in new where !isDryRun { told[regression.writes] = regression.at }
-            return new.map {
+            return new.prefix(Self.mostAtOnce).map {
                 "Interlock: regression in namespace \($0.namespace) at \($0.at): \($0.message). If it persists, revert that change or tell a human."
             }
         }

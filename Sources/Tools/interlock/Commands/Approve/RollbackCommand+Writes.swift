@@ -42,23 +42,23 @@ extension RollbackCommand {
         terminal.lines(WriteRollbackReport(steps).lines(on: terminal))
         let gaps: [String] = passed.gaps + (scope.limit.map { ["you can list writes only \($0)"] } ?? [])
         for gap in gaps { Terminal.writeError("interlock: warning: writes may be missing: \(printable(gap))") }
-        let open: [WriteRollback] = steps.filter(\.changesObject)
+        let changing: [WriteRollback] = steps.filter(\.changesObject)
         var incomplete: Int = steps.count { !$0.remainders.isEmpty }
         if isDryRun {
             terminal.line("Nothing was written (dry run).")
-        } else if !open.isEmpty {
-            guard yes || confirmation.agrees(to: "Roll back \(NumberText.count(open.count, "object"))?") else {
+        } else if !changing.isEmpty {
+            guard yes || confirmation.agrees(to: "Roll back \(NumberText.count(changing.count, "object"))?") else {
                 throw CommandExit.error("nothing was written")
             }
             // One object that fails must not keep the others broken.
-            for step in open {
+            for step in changing {
                 do {
                     try await session.apply(step)
-                    terminal.line("Written: \(printable(step.title)).")
+                    terminal.line("\(step.deletesObject ? "Deleted" : "Written"): \(printable(step.title)).")
                 } catch {
                     if step.remainders.isEmpty { incomplete += 1 }
                     Terminal.writeError(
-                        "interlock: not written: \(printable(step.title)): \(ClientError(error).message)")
+                        "interlock: \(printable(step.title)): \(ClientError(error).message)")
                 }
             }
         }

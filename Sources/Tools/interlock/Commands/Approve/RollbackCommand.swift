@@ -61,6 +61,10 @@ struct RollbackCommand: AsyncParsableCommand {
         guard !object.isEmpty else {
             throw ValidationError("specify a task, an agent, write/ID, or --agent and --since")
         }
+        if WorkloadAddress(object)?.isBuiltIn == true {
+            let history: String = Invocation.command("history --object \(printable(object.joined(separator: "/")))")
+            throw ValidationError("specify the writes to this object as write/ID; \(history) lists them")
+        }
         guard !isDryRun else { throw ValidationError("--dry-run is only for direct writes") }
         _ = try ObjectAddress(arguments: object)
     }

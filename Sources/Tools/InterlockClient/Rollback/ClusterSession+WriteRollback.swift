@@ -1,0 +1,180 @@
+import ClusterAccess
+import Gate
+import InterlockAPI
+import JSON
+import KubeClient
+import KubeCore
+
+extension ClusterSession {
+    /// What a rollback of these writes would do now. It needs no controller.
+    package func rollback(of passed: PassedWrites) async throws -> [WriteRollback] {
+        var steps: [WriteRollback] = WriteRollback.steps(of: passed)
+        var kinds: [TargetKind: ResourceKind] = [:]
+        var holders: [String: JSONValue?] = [:]
+        for index in steps.indices {
+            let (write, namespace) = (steps[index].writes[0], steps[index].namespace)
+            if kinds[write.kind] == nil {
+                kinds[write.kind] = try await APIClusterClient(client).resourceKind(
+                    write.kind.name, apiVersion: write.apiVersion)
+            }
+            if holders[namespace] == nil { holders[namespace] = .some(try await readableKeyHolder(in: namespace)) }
+            steps[index].kind = kinds[write.kind]
+            try await plan(&steps[index], holder: holders[namespace] ?? nil)
+        }
+        var lists: [[String]: [JSONValue]?] = [:]
+        for index in steps.indices {
+            steps[index] = try await withNeighbors(steps[index], among: steps, &lists)
+        }
+        return steps
+    }
+
+    /// The step with what it means for other objects, and with the objection of the API server, if there is one.
+    private func withNeighbors(
+        _ planned: WriteRollback, among steps: [WriteRollback], _ lists: inout [[String]: [JSONValue]?]
+    ) async throws -> WriteRollback {
+        var step: WriteRollback = planned
+        let write: RecordedWrite = step.writes[0]
+        func list(_ kind: TargetKind) async throws -> [JSONValue]? {
+            let key: [String] = [step.namespace, kind.rawValue]
+            if lists[key] == nil { lists[key] = .some(try await readableObjects(of: kind, in: step.namespace)) }
+            return lists[key] ?? nil
+        }
+        if step.deletesObject, RollbackNeighbors.canBeUsed(write.kind) {
+            for kind in RollbackNeighbors.userKinds where step.obstacle == nil {
+                guard let objects = try await list(kind) else {
+                    step.obstacle = "you cannot list \(kind.usualPlural), so it is unknown whether one still needs it"
+                    break
+                }
+                let user: JSONValue? = objects.compactMap { steps.result(for: $0) }.first {
+                    RollbackNeighbors.uses(write, $0)
+                }
+                step.obstacle = user.map { "\(kind.name) \(PodView($0).name) needs it" }
+            }
+        }
+        guard case .restore = step.action else { return step }
+        if RollbackNeighbors.leavesPods(step.reversal, of: write.kind) {
+            let pods: [PodView]? = try await list(.pod)?.map(PodView.init)
+            step.stuckPods = (pods ?? []).filter { RollbackNeighbors.isStuck($0, after: step.writes) }
+            step.hasUnknownPods = pods == nil
+        }
+        // Only the mix with someone else's change can be invalid. Any other error shows when the step is written.
+        do throws(APIError) { try await self.write(step, isDryRun: true) } catch {
+            if let status = error.status, status.code == 422 {
+                step.obstacle = "the result would be invalid, so roll its writes back one at a time: \(status.message)"
+            }
+        }
+        return step
+    }
+
+    /// Nil if the user may not list them.
+    private func readableObjects(of kind: TargetKind, in namespace: String) async throws -> [JSONValue]? {
+        let resource = ResourceKind(group: kind.group, version: "v1", kind: kind.name, plural: kind.usualPlural)
+        do throws(APIError) { return try await client.listAll(resource, namespace: namespace).objects } catch {
+            guard error.isForbidden || error.isNotFound else { throw error }
+            return error.isForbidden ? nil : []
+        }
+    }
+
+    /// Writes one step as the user. It fails if the step would no longer write what it showed.
+    package func apply(_ shown: WriteRollback) async throws {
+        var step: WriteRollback = shown
+        // The status of a failing workload changes every few seconds, and with it the version.
+        for _ in 0..<8 {
+            do throws(APIError) { try await write(step, isDryRun: false) } catch {
+                guard error.status?.code == 409 else { throw error }
+                try await plan(&step, holder: try await readableKeyHolder(in: step.namespace))
+                guard step.action == shown.action else { break }
+                continue
+            }
+            return try await replaceStuckPods(of: step)
+        }
+        throw ClientError(.conflict, "it was changed in the meantime; repeat the rollback to see its current diff")
+    }
+
+    private func replaceStuckPods(of step: WriteRollback) async throws {
+        guard step.changesObject, !step.stuckPods.isEmpty, let kind = step.kind else { return }
+        // Until its controller has seen the restored template, a StatefulSet would create the same pod again.
+        if step.writes[0].kind == .statefulSet {
+            _ = try await wait(for: kind, namespace: step.namespace, name: step.writes[0].name, limit: .seconds(10)) {
+                $0?[path: "status", "observedGeneration"] == $0?[path: "metadata", "generation"]
+            }
+        }
+        for shown in step.stuckPods {
+            guard let pod = try await find(.pod, namespace: step.namespace, name: shown.name).map(PodView.init),
+                pod.uid == shown.uid, RollbackNeighbors.isStuck(pod, after: step.writes)
+            else { continue }
+            do throws(APIError) {
+                try await client.delete(
+                    .pod, namespace: step.namespace, name: pod.name,
+                    preconditions: DeletePreconditions(uid: pod.uid, resourceVersion: nil))
+            } catch {
+                if error.isNotFound || error.status?.code == 409 { continue }
+                let cause = ClientError(error)
+                throw ClientError(cause.kind, "it is restored, but pod \(pod.name) was not replaced: \(cause.message)")
+            }
+        }
+    }
+
+    private func write(_ step: WriteRollback, isDryRun: Bool) async throws(APIError) {
+        guard let kind = step.kind else { return }
+        let (namespace, name) = (kind.isNamespaced ? step.namespace : "", step.writes[0].name)
+        switch step.action {
+        case .none: return
+        case .delete:
+            // By default, the pods of a Job would keep running.
+            try await client.delete(
+                kind, namespace: namespace, name: name, preconditions: step.version, propagationPolicy: .background,
+                dryRun: isDryRun)
+        case .restore(var patch):
+            var metadata: JSONValue = patch["metadata"] ?? [:]
+            metadata["resourceVersion"] = step.version.resourceVersion?.json
+            patch["metadata"] = metadata
+            _ = try await client.mergePatch(
+                kind, namespace: namespace, name: name, patch: patch, dryRun: isDryRun,
+                fieldManager: WriteReversal.fieldManager,
+                fieldValidation: .strict)
+        }
+    }
+
+    private func plan(_ step: inout WriteRollback, holder: JSONValue?) async throws {
+        guard let kind = step.kind else {
+            step.obstacle = "the API server no longer serves this kind in \(step.writes[0].apiVersion)"
+            return
+        }
+        var live: JSONValue?
+        // Nothing of a connection or a Secret can be restored, so the user needs no permission for it.
+        if step.writes.contains(where: { $0.omission == nil && $0.verb != .delete }) {
+            do {
+                live = try await find(
+                    kind, namespace: kind.isNamespaced ? step.namespace : nil, name: step.writes[0].name)
+            } catch let error as APIError where error.isForbidden {
+                step.obstacle = "you do not have permission to get \(kind.qualifiedPlural)"
+                return
+            }
+        }
+        let metadata: JSONValue? = live?["metadata"]
+        step.version = DeletePreconditions(
+            uid: metadata?["uid"]?.stringValue, resourceVersion: metadata?["resourceVersion"]?.stringValue)
+        step.release = metadata?[path: "annotations", "meta.helm.sh/release-name"]?.stringValue
+        step.reversal = WriteReversal(of: step.writes, live: live, holder: holder, isReplacement: step.isReplacement)
+    }
+
+    /// Without it, only the writes that have no hidden values can be rolled back, and the others say so.
+    private func readableKeyHolder(in namespace: String) async throws -> JSONValue? {
+        do throws(APIError) { return try await client.keyHolderOfCreations(in: namespace) } catch {
+            guard error.isNotFound || error.isForbidden else { throw error }
+            return nil
+        }
+    }
+}
+
+extension [WriteRollback] {
+    /// An object as these steps leave it; nil if they delete it.
+    fileprivate func result(for object: JSONValue) -> JSONValue? {
+        switch first(where: { $0.changesObject && $0.version.uid == PodView(object).uid })?.action {
+        case .delete?: nil
+        case .restore(let patch)?: object.merging(patch: patch)
+        default: object
+        }
+    }
+}
