@@ -53,7 +53,7 @@ struct GrantCommandTests {
             #expect(try await edit(["suspend": true, "grant": ["gpus": 16]])?.contains("has halted agents") == true)
             #expect(try await edit(["suspend": true]) == nil)
             try await shop.cluster.expect(AgentTask.self, task.key, to: "end") { $0.status.grant?.endedAt != nil }
-            #expect(try await edit(["suspend": false])?.contains("has halted agents") == true)
+            #expect(try await edit(["suspend": false])?.contains("agents may not resume") == true)
         }
     }
 

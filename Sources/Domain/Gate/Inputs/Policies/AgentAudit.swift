@@ -34,6 +34,11 @@ package struct AgentAudit: Sendable, Hashable {
         bare.match = match
         bare.enforcement = spec.enforcement
         bare.allow = []
+        // The starter policy has such a breaker, and must stay an audit when its list is emptied.
+        if let breaker = spec.autonomy?.circuitBreaker, breaker.failedTasks == nil {
+            bare.autonomy = Autonomy()
+            bare.autonomy?.circuitBreaker = breaker
+        }
         let open: [TargetKind] =
             spec != bare
             ? allowances.openKinds
