@@ -9,6 +9,7 @@ import agents
 import release
 import team
 from cluster import SYSTEM, Failure, User, eventually, expect, expect_text
+from services import Console, forwarded
 
 NAME, NAMESPACE = "fixer", "services"
 POLICY = f"{NAMESPACE}-{NAME}"
@@ -57,6 +58,12 @@ def _wait_until_ready(cluster, names):
 def _history(cluster):
     listed = cluster.admin.run("interlock", "history", "--agent", NAME, "-n", NAMESPACE, "--output", "json")
     return json.loads(listed)["writes"]
+
+
+def _latest(cluster, *names):
+    writes = _history(cluster)[: len(names)]
+    expect("the latest writes", [write["name"] for write in writes], list(names))
+    return [f"write/{write['id']}" for write in writes]
 
 
 def prepare(cluster):
@@ -145,16 +152,37 @@ def neighbors(cluster):
     agent.run("kubectl", "set", "image", "statefulset/store", "main=docker.io/library/pause:missing")
     cluster.alice.run("kubectl", "set", "env", "deployment/healthy", "--from=configmap/shared", *place)
     eventually(lambda: expect_text(cluster.admin.run("kubectl", "get", "pod/store-0", *place), "ErrImageNeverPull"))
-
-    def latest():
-        writes = _history(cluster)[:2]
-        expect("the latest writes", [write["name"] for write in writes], ["store", "shared"])
-        return [f"write/{write['id']}" for write in writes]
-
-    result = cluster.alice.attempt("interlock", "rollback", *eventually(latest), "--yes", *place)
+    writes = eventually(lambda: _latest(cluster, "store", "shared"))
+    result = cluster.alice.attempt("interlock", "rollback", *writes, "--yes", *place)
     expect_text(result.stdout, "Deployment healthy needs it", "so they are replaced: store-0")
     cluster.admin.run(*status)
     cluster.admin.get(NAMESPACE, "configmap/shared")
+
+
+def in_console(cluster):
+    _agent(cluster).run("kubectl", "label", "deployment/memory", "tier=front")
+    [write] = eventually(lambda: _latest(cluster, "memory"))
+    path = f"/writes/{NAMESPACE}/{write.removeprefix('write/')}"
+    with forwarded(cluster, "interlock-console") as port:
+        console = Console(port, cluster.alice)
+        expect_text(console.page(f"/writes?agent={NAME}&object=deploy/memory"), path)
+        form = console.form(path, "/rollback")
+        console.send("/rollback", form)
+        console.send("/rollback", form, status=409)
+    expect("the labels", cluster.admin.get(NAMESPACE, "deployment/memory")["metadata"].get("labels"), None)
+
+
+def renamed(cluster):
+    """The old ConfigMap is gone, so both the new one and the reference to it must stay."""
+    agent = _agent(cluster)
+    agent.run("kubectl", "create", "configmap", "probe-2", "--from-literal=MODE=good")
+    agent.run(*_patch("probe", envFrom=[{"configMapRef": {"name": "probe-2"}}]))
+    _wait_until_ready(cluster, ["probe"])
+    cluster.admin.run("kubectl", "delete", "configmap", "probe", "-n", NAMESPACE)
+    writes = eventually(lambda: _latest(cluster, "probe", "probe-2"))
+    result = cluster.alice.attempt("interlock", "rollback", *writes, "--yes", "-n", NAMESPACE)
+    expect_text(result.stdout, "would need the ConfigMap probe again", "Deployment probe needs it")
+    expect("the exit code", result.returncode, 1)
 
 
 def roll_back(cluster):

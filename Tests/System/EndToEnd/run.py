@@ -103,6 +103,8 @@ REGRESSIONS = [
     ("regressions: the agent is warned, and its circuit breaker lets only a revert pass", regressions.breaker),
     ("regressions: during a halt, one rollback brings all five back", regressions.roll_back),
     ("regressions: a rollback frees a StatefulSet, and keeps a ConfigMap that a person uses", regressions.neighbors),
+    ("regressions: a rollback restores no reference to a deleted ConfigMap", regressions.renamed),
+    ("regressions: the console rolls a write back, and refuses an outdated form", regressions.in_console),
 ]
 SNAPSHOT = ("recovery: after an etcd restore, the machines and the spend are the same", recovery.etcd_snapshot)
 

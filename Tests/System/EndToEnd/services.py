@@ -60,9 +60,14 @@ class Console:
         fields = _Page(self.page(links[0])).forms.get("/answer")
         if not fields:
             raise Failure(f"the console's page {links[0]} has no form to approve")
+        self.send("/answer", fields | {"reason": "agreed in the console", "verb": "approve"})
+
+    def form(self, path, action):
+        return _Page(self.page(path)).forms[action]
+
+    def send(self, action, fields, status=303):
         headers = self._headers | {"Origin": CONSOLE_URL, "Content-Type": "application/x-www-form-urlencoded"}
-        body = urllib.parse.urlencode(fields | {"reason": "agreed in the console", "verb": "approve"})
-        _request(self._port, "/answer", headers, body, 303)
+        _request(self._port, action, headers, urllib.parse.urlencode(fields), status)
 
 
 class _Page(HTMLParser):

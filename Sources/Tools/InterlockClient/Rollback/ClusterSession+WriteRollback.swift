@@ -22,7 +22,9 @@ extension ClusterSession {
             try await plan(&steps[index], holder: holders[namespace] ?? nil)
         }
         var lists: [[String]: [JSONValue]?] = [:]
-        for index in steps.indices {
+        // Workloads first, because one that cannot be restored keeps needing its ConfigMaps.
+        let usable: (Int) -> Bool = { [steps] in RollbackNeighbors.canBeUsed(steps[$0].writes[0].kind) }
+        for index in steps.indices.filter({ !usable($0) }) + steps.indices.filter(usable) {
             steps[index] = try await withNeighbors(steps[index], among: steps, &lists)
         }
         return steps
@@ -39,17 +41,26 @@ extension ClusterSession {
             if lists[key] == nil { lists[key] = .some(try await readableObjects(of: kind, in: step.namespace)) }
             return lists[key] ?? nil
         }
-        if step.deletesObject, RollbackNeighbors.canBeUsed(write.kind) {
+        let removesKeys: Bool = write.kind == .configMap && RollbackNeighbors.removesKeys(step.reversal)
+        if removesKeys || (step.deletesObject && RollbackNeighbors.canBeUsed(write.kind)) {
             for kind in RollbackNeighbors.userKinds where step.obstacle == nil {
                 guard let objects = try await list(kind) else {
                     step.obstacle = "you cannot list \(kind.usualPlural), so it is unknown whether one still needs it"
                     break
                 }
-                let user: JSONValue? = objects.compactMap { steps.result(for: $0) }.first {
-                    RollbackNeighbors.uses(write, $0)
+                for object in objects.compactMap({ steps.result(for: $0) }) {
+                    let user: String = "\(kind.name) \(PodView(object).name)"
+                    if step.deletesObject, RollbackNeighbors.uses(write, object) { step.obstacle = "\(user) needs it" }
+                    for path in RollbackNeighbors.keys(removedBy: step.reversal, from: write.name, neededBy: object) {
+                        step.needed[path] = user
+                    }
                 }
-                step.obstacle = user.map { "\(kind.name) \(PodView($0).name) needs it" }
             }
+            if !step.needed.isEmpty { try await plan(&step, holder: try await readableKeyHolder(in: step.namespace)) }
+        }
+        for name in RollbackNeighbors.configMaps(restoredBy: step.reversal) {
+            guard try await list(.configMap)?.contains(where: { PodView($0).name == name }) == false else { continue }
+            step.obstacle = "it would need the ConfigMap \(name) again, which no longer exists; restore that first"
         }
         guard case .restore = step.action else { return step }
         if RollbackNeighbors.leavesPods(step.reversal, of: write.kind) {
@@ -60,7 +71,7 @@ extension ClusterSession {
         // Only the mix with someone else's change can be invalid. Any other error shows when the step is written.
         do throws(APIError) { try await self.write(step, isDryRun: true) } catch {
             if let status = error.status, status.code == 422 {
-                step.obstacle = "the result would be invalid, so roll its writes back one at a time: \(status.message)"
+                step.obstacle = "the result would be invalid, so edit it yourself: \(status.message)"
             }
         }
         return step
@@ -156,7 +167,8 @@ extension ClusterSession {
         step.version = DeletePreconditions(
             uid: metadata?["uid"]?.stringValue, resourceVersion: metadata?["resourceVersion"]?.stringValue)
         step.release = metadata?[path: "annotations", "meta.helm.sh/release-name"]?.stringValue
-        step.reversal = WriteReversal(of: step.writes, live: live, holder: holder, isReplacement: step.isReplacement)
+        step.reversal = WriteReversal(
+            of: step.writes, live: live, holder: holder, replaced: step.replaced, needed: step.needed)
     }
 
     /// Without it, only the writes that have no hidden values can be rolled back, and the others say so.

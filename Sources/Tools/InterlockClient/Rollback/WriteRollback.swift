@@ -11,7 +11,10 @@ package struct WriteRollback: Sendable {
     package let namespace: String
     /// The latest first. Not empty.
     package let writes: [RecordedWrite]
-    let isReplacement: Bool
+    /// The title of a deleted object whose place this one may have taken.
+    let replaced: String?
+    /// The paths of fields that must stay, each with the workload that needs it.
+    var needed: [String: String] = [:]
     package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holder: nil)
     /// Why nothing is written to the object, whatever `reversal` says.
     var obstacle: String?
@@ -55,6 +58,11 @@ package struct WriteRollback: Sendable {
             let names: String = stuckPods.map(\.name).inWords
             notes.append("These pods started after the writes and are not ready, so they are replaced: \(names).")
         }
+        if reversal.before?[path: "spec", "template"] != reversal.after?[path: "spec", "template"],
+            reversal.after?[path: "spec", "strategy", "type"] == "Recreate"
+        {
+            notes.append("Its strategy is Recreate, so all its pods stop before their replacements start.")
+        }
         if hasUnknownPods { notes.append("You cannot list pods. Those that are not ready may need to be deleted.") }
         if writes[0].kind == .configMap, !deletesObject {
             notes.append("Ready pods that read it only at their start keep the current values until they restart.")
@@ -76,12 +84,12 @@ package struct WriteRollback: Sendable {
         let created: Set<[String]> = Set(passed.entries.filter { $0.write.verb == .create }.map(identity))
         let steps: [WriteRollback] = passed.entries.map(identity).withoutRepetition.compactMap { key in
             guard let entries = groups[key], let oldest = entries.last else { return nil }
-            let isReplacement: Bool = passed.all.contains {
-                $0.write.verb == .delete && object(of: $0) == object(of: oldest) && $0.write.at <= oldest.write.at
+            let replaced: PassedWrites.Entry? = passed.all.first {
+                $0.namespace == oldest.namespace && oldest.write.mayReplace($0.write)
                     && !created.contains(identity(of: $0))
             }
             return WriteRollback(
-                namespace: oldest.namespace, writes: entries.map(\.write), isReplacement: isReplacement)
+                namespace: oldest.namespace, writes: entries.map(\.write), replaced: replaced?.write.title)
         }
         func isEarly(_ step: WriteRollback) -> Bool {
             step.writes[0].kind == .configMap && step.writes.allSatisfy { $0.verb == .update }
@@ -98,5 +106,16 @@ extension [WriteRollback] {
             return [.string(step.version.uid ?? ""), patch, step.stuckPods.map(\.name).json]
         }
         return ContentDigest.sha256(.array(actions))
+    }
+}
+
+extension RecordedWrite {
+    /// Whether this creation can be one half of a replacement or a renaming, and `other` the other half.
+    fileprivate func mayReplace(_ other: RecordedWrite) -> Bool {
+        guard other.verb == .delete, other.kind == kind else { return false }
+        if other.name == name { return other.at <= at }
+        // Jobs and pods are deleted when their work is done.
+        return ![.job, .pod].contains(kind) && other.agent == agent
+            && max(at - other.at, other.at - at) <= .seconds(3_600)
     }
 }

@@ -57,7 +57,12 @@ package struct OverviewReport {
             // Without the role, the line about tasks has the same advice.
             return isReadable(.task) ? forbidden("regressed", "the record of verdicts", "viewer") : []
         }
-        let texts: [String] = entries.map { entry in
+        // The writes of one regression have the same message.
+        var known: Set<[String?]> = []
+        let latest: [PassedWrites.Entry] = entries.filter {
+            known.insert([$0.namespace, $0.write.observation?.message]).inserted
+        }
+        let texts: [String] = latest.map { entry in
             let failure: String = entry.write.observation?.message ?? ""
             return
                 "after write/\(entry.write.id) in \(entry.namespace) at \(entry.write.at): \(printable(failure, limit: 200))"

@@ -153,22 +153,36 @@ struct WriteReversalTests {
 
     @Test("the agent's own object is deleted, unless someone needs it or it would lose data")
     func creation() throws {
-        func action(of created: JSONValue, later patch: JSONValue = [:], isReplacement: Bool = false) throws
+        func action(of created: JSONValue, later patch: JSONValue = [:], replaced: String? = nil) throws
             -> WriteReversal.Action
         {
             var life = Life(live: created)
             try life.note(RecordedWrite(ObjectWrite(from: nil, to: created), result: created))
             try life.write(created.merging(patch: ["metadata": ["labels": ["by": "agent"]]]))
             let live = life.live.merging(patch: patch)
-            return WriteReversal(of: life.writes, live: live, holder: Self.holder, isReplacement: isReplacement).action
+            return WriteReversal(of: life.writes, live: live, holder: Self.holder, replaced: replaced).action
         }
         let web = Self.deployment(["env A": 1])
         #expect(try action(of: web, later: ["status": ["readyReplicas": 1]]) == .delete)
         #expect(try action(of: web, later: ["spec": ["replicas": 5]]) != .delete)
         #expect(try action(of: web, later: ["metadata": ["annotations": ["interlock.dev/keep": "true"]]]) != .delete)
         #expect(try action(of: web, later: ["metadata": ["uid": "another"]]) == .none)
-        #expect(try action(of: web, isReplacement: true) != .delete)
+        #expect(try action(of: web, replaced: "Deployment old") != .delete)
         #expect(try action(of: WriteWorld.object("PersistentVolumeClaim", ["spec": [:]])) != .delete)
+    }
+
+    @Test("a key that a workload names stays in its ConfigMap, and the other keys are restored")
+    func neededKey() throws {
+        var life = Life(live: WriteWorld.object("ConfigMap", ["data": ["MODE": "a"]]))
+        try life.write(life.live.merging(patch: ["data": ["MODE": "b", "NEW": "x"]]))
+        let variable: JSONValue = ["name": "NEW", "valueFrom": ["configMapKeyRef": ["name": "web", "key": "NEW"]]]
+        let paths = RollbackNeighbors.keys(
+            removedBy: WriteReversal(of: life.writes, live: life.live, holder: Self.holder), from: "web",
+            neededBy: WriteWorld.web(container: ["env": [variable]]))
+        try #require(paths == ["/data/NEW"])
+        let reversal = WriteReversal(
+            of: life.writes, live: life.live, holder: Self.holder, needed: [paths[0]: "Deployment web"])
+        #expect(reversal.action == .restore(["data": ["MODE": "a"]]) && reversal.remainders.map(\.path) == paths)
     }
 
     @Test("a deletion, a Secret, a connection and a huge write are listed with their reasons")

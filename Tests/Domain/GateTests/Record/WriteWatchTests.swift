@@ -49,7 +49,9 @@ struct WriteWatchTests {
         var pods = [old, old]
         var second = 0
         var settings: JSONValue = [:]
-        var endpoints: [String: [PodView]] = [:]
+        var services: [ServiceReading] = []
+        var agent = "helper"
+        var metadata: JSONValue = ["labels": ["app": "web"]]
         var container: JSONValue = ["envFrom": [["configMapRef": ["name": "settings"]]]]
         var results: [String: WriteObservation] = [:]
         var reports: [(second: Int, regression: Regression)] = []
@@ -57,7 +59,7 @@ struct WriteWatchTests {
 
         var web: JSONValue {
             let ready = pods.count { PodView($0).isReady }
-            let spec: JSONValue = ["template": ["metadata": ["labels": ["app": "web"]]]]
+            let spec: JSONValue = ["template": ["metadata": metadata]]
             return WriteWorld.web(
                 replicas: 2, container: container,
                 ["spec": spec, "status": ["replicas": pods.count.json, "readyReplicas": ready.json]])
@@ -80,6 +82,7 @@ struct WriteWatchTests {
             var write = recorded
             count += 1
             write.id = "w\(count)"
+            write.agent = agent
             write.at = Fixture.now + .seconds(second)
             watch.add(write)
         }
@@ -96,7 +99,7 @@ struct WriteWatchTests {
                 let now = Fixture.now + .seconds(time)
                 if watch.needsPods(of: reading, isThorough: true, at: now) { reading.selected = pods.map(PodView.init) }
                 if watch.needsConfigMaps(of: reading) { reading.note(configMap: settings) }
-                reports += watch.advance(seeing: [reading], endpoints: endpoints, at: now).map { (time, $0.regression) }
+                reports += watch.advance(seeing: [reading], services: services, at: now).map { (time, $0.regression) }
                 results.merge(watch.takeChanges()) { $1 }
             }
             second += seconds
@@ -215,7 +218,8 @@ struct WriteWatchTests {
         var shop = Shop()
         let service = WriteWorld.object(
             "Service", ["spec": ["selector": ["app": "web"], "ports": [["port": 80, "targetPort": 80]]]])
-        shop.endpoints["web"] = patch["selector"] == nil ? [PodView(Self.old)] : []
+        shop.services = [ServiceReading(service.merging(patch: ["spec": patch]))]
+        shop.services[0].endpoints = patch["selector"] == nil ? [PodView(Self.old)] : []
         shop.write(from: service, to: service.merging(patch: ["spec": patch]))
         shop.pass(700)
         #expect(shop.results["w1"]?.result == (text == nil ? .noRegression : .regressed))
@@ -226,10 +230,57 @@ struct WriteWatchTests {
     func repairedService() {
         var shop = Shop()
         let service = WriteWorld.object("Service", ["spec": ["selector": ["app": "typo"]]])
-        shop.endpoints["web"] = [PodView(Self.old)]
         shop.write(from: service, to: service.merging(patch: ["spec": ["selector": ["app": "web"]]]))
         shop.pass(700)
         #expect(shop.results["w1"]?.message?.contains("Deployment web had 2 of 2") == true)
+    }
+
+    @Test("a pod label that takes the pods out of their Service is a regression")
+    func relabeled() {
+        var shop = Shop()
+        let before = shop.web
+        shop.metadata = ["labels": ["app": "front"]]
+        shop.services = [ServiceReading(WriteWorld.object("Service", ["spec": ["selector": ["app": "web"]]]))]
+        shop.write(from: before, to: shop.web)
+        shop.pass(60)
+        #expect(shop.results["w1"]?.message?.hasPrefix("Service web selects no ready pod") == true)
+    }
+
+    @Test("of two agents, one that only scaled is not named, and two that changed the pods open no breaker")
+    func twoAgents() {
+        for scales in [true, false] {
+            var shop = Shop()
+            shop.write(["image": "web:missing"])
+            shop.agent = "other"
+            if scales {
+                shop.write(from: shop.web.merging(patch: ["spec": ["replicas": 1]]), to: shop.web)
+            } else {
+                shop.write(["args": ["--verbose"]])
+            }
+            shop.pods.append(Self.pod(Self.waiting("ErrImagePull")))
+            shop.pass(60)
+            let regression = shop.reports.first?.regression
+            #expect(
+                regression?.writes == (scales ? ["w1"] : ["w2", "w1"]) && (regression?.isDoubtful == nil) == scales)
+            #expect(regression?.message.contains("by agent helper") == true)
+        }
+    }
+
+    @Test("a person's other edit does not hide the agent's image, and a person's restart opens no breaker")
+    func laterEdit() {
+        var shop = Shop()
+        shop.write(["image": "web:missing"])
+        shop.container["args"] = ["--verbose"]
+        shop.pods.append(Self.pod(Self.waiting("ErrImagePull")))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.isDoubtful) == [nil])
+
+        shop = Shop()
+        shop.write(["args": ["--verbose"]])
+        shop.metadata["annotations"] = ["kubectl.kubernetes.io/restartedAt": "noon"]
+        shop.pods.append(Self.pod(Self.crashed(at: 20)))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.isDoubtful) == [true])
     }
 
     @Test("a pod that never becomes ready is reported in the end")

@@ -10,7 +10,7 @@ struct WorkloadFailure {
 
     let workload: WorkloadReading
     /// Those that can have a part in it, the oldest first. Not empty.
-    let writes: [RecordedWrite]
+    private(set) var writes: [RecordedWrite]
     /// `1 pod of Deployment web cannot pull an image (ErrImagePull), with 2 of 2 pods ready`.
     let text: String
     /// A sign that the cause is not among the writes; nil if there is none.
@@ -18,9 +18,10 @@ struct WorkloadFailure {
 
     /// - Parameters:
     ///   - writes: the open writes that can affect the workload, the oldest first.
-    ///   - endpoints: the ready pods that each changed Service selects, by its name.
+    ///   - wasFailing: whether the previous reading showed a failure.
     init?(
-        of workload: WorkloadReading, after writes: [RecordedWrite], endpoints: [String: [PodView]], at now: Timestamp
+        of workload: WorkloadReading, after writes: [RecordedWrite], services: [ServiceReading], wasFailing: Bool,
+        at now: Timestamp
     ) {
         let baselines: [ObservedWorkload] = writes.compactMap { $0.baseline(of: workload.title) }
         // A later write can have seen the rollout of an earlier one.
@@ -28,10 +29,12 @@ struct WorkloadFailure {
             let before = baselines.filter({ $0.ready > 0 }).min(by: { $0.failing < $1.failing })
         else { return nil }
         self.workload = workload
-        for write in writes.reversed() where write.changesEndpoints && workload.ready > 0 {
-            guard let problem = endpoints[write.name].flatMap(write.problem(withEndpoints:)) else { continue }
+        for write in writes.reversed() where workload.ready > 0 {
+            guard let problem = services.lazy.compactMap({ $0.problem(after: write, of: workload) }).first else {
+                continue
+            }
             self.writes = [write]
-            text = "\(write.title) \(problem), while \(workload.title) has \(workload.readiness)"
+            text = "\(problem), while \(workload.title) has \(workload.readiness)"
             return
         }
         let aspects: Set<WriteObservation.Aspect> = Set(writes.flatMap { $0.observation?.aspects ?? [] })
@@ -43,24 +46,48 @@ struct WorkloadFailure {
         let hasLostPods: Bool = serving < min(before.ready, workload.desired)
         let isWorse: Bool = before.failing == 0 || (failures.count > before.failing && hasLostPods)
         let own: [RecordedWrite] = writes.filter { $0.kind != .configMap && $0.kind != .service }
+        let left: String = writes.last?.baseline(of: workload.title)?.template ?? ""
         if isWorse, let failure = failures.first {
             self.writes = failure.dependsOnConfiguration ? writes : own
             let count: String = NumberText.count(failures.count { $0 == failure }, "pod")
             text = "\(count) of \(workload.title) \(failure.text), with \(workload.readiness)"
-            if failure.dependsOnConfiguration { doubt = otherChange(since: since) }
-        } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template) {
+            if failure.dependsOnConfiguration { doubt = otherChange(since: since, toTemplate: left) }
+            if !workload.hasSpec(of: left) { keepWritesInForce(for: failure, wasFailing: wasFailing) }
+        } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template),
+            workload.hasSpec(of: left)
+        {
             self.writes = own
             text = "\(workload.title) cannot create pods, with \(workload.readiness)"
         } else {
             return nil
         }
-        guard !self.writes.contains(where: \.changesWhatPodsRun) else { return }
-        // Added replicas that cannot start have taken nothing away.
-        guard !self.writes.isEmpty, hasLostPods || aspects.contains(.restart) else { return nil }
-        doubt = doubt ?? "the agent only started or stopped pods, so also look for an earlier change"
+        let authors: Set<String> = Set(self.writes.filter(\.changesWhatPodsRun).map(\.agent))
+        if authors.isEmpty {
+            // Added replicas that cannot start have taken nothing away.
+            guard !self.writes.isEmpty, hasLostPods || aspects.contains(.restart) else { return nil }
+            doubt = doubt ?? "the agent only started or stopped pods, so also look for an earlier change"
+        } else {
+            self.writes.removeAll { !authors.contains($0.agent) }
+            if authors.count > 1 { doubt = doubt ?? "it is unknown whose write matters" }
+        }
     }
 
-    private func otherChange(since: Timestamp) -> String? {
+    /// After someone else's change of the pod spec, only a write whose values are still in force can matter.
+    private mutating func keepWritesInForce(for failure: PodFailure, wasFailing: Bool) {
+        if case .image = failure {
+            writes = writes.filter(workload.hasImage)
+            return
+        }
+        if !wasFailing { writes = writes.filter { $0.kind == .configMap } }
+        doubt = "someone else has changed its pod spec since"
+    }
+
+    /// - Parameter left: the pod template as the latest write left it.
+    private func otherChange(since: Timestamp, toTemplate left: String) -> String? {
+        // After a write to a ConfigMap, a restart by someone else only puts that write into effect.
+        if workload.template != left, !writes.contains(where: { $0.kind == .configMap }) {
+            return "someone else has restarted its pods since"
+        }
         let others: [(key: String, value: Timestamp)] = workload.configMapChanges.filter { name, time in
             // The API server's time is in whole seconds, and later than the arrival of the write.
             let isOwn: Bool = writes.contains {
@@ -76,29 +103,8 @@ struct WorkloadFailure {
 }
 
 extension RecordedWrite {
-    var changesEndpoints: Bool {
-        kind == .service && changes.contains { $0.path.hasPrefix("/spec/selector") || $0.path.hasPrefix("/spec/ports") }
-    }
-
     fileprivate var changesWhatPodsRun: Bool {
         kind == .configMap || verb == .create || observation?.aspects.contains(.template) == true
-    }
-
-    /// A port number proves nothing, because pods need not declare their ports.
-    fileprivate func problem(withEndpoints pods: [PodView]) -> String? {
-        if pods.isEmpty {
-            return changes.contains { $0.path.hasPrefix("/spec/selector") } ? "selects no ready pod" : nil
-        }
-        let declared: [JSONValue] = pods.flatMap { pod in
-            ["containers", "initContainers"].flatMap { pod.spec[$0]?.arrayValue ?? [] }
-                .flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["name"] }
-        }
-        let targets: [JSONValue] = changes.compactMap {
-            $0.path.hasSuffix("/targetPort") ? $0.to : $0.to?["targetPort"]
-        }
-        return targets.first { $0.stringValue != nil && !declared.contains($0) }.map {
-            "targets the port \($0.text()), which none of its pods has"
-        }
     }
 }
 
@@ -117,9 +123,13 @@ extension Regression {
         user = writes.last?.user ?? ""
         self.writes = writes.suffix(Self.mostWrites).reversed().map(\.id)
         policies = writes.flatMap { $0.observation?.policies ?? [] }.withoutRepetition
-        let changes: [String] = writes.suffix(3).map { "\"\(VerdictGroup.short($0.summary, to: 200))\"" }
+        let isShared: Bool = Set(writes.map(\.agent)).count > 1
+        let changes: [String] = writes.suffix(3).map {
+            "\"\(VerdictGroup.short($0.summary, to: 200))\"" + (isShared ? " by agent \($0.agent)" : "")
+        }
         let earlier: [String] = writes.count > 3 ? [NumberText.count(writes.count - 3, "earlier write")] : []
-        message = "\(failures.text), after \((changes + earlier).inWords) by agent \(writes.last?.agent ?? "")"
+        message = "\(failures.text), after \((changes + earlier).inWords)"
+        if !isShared { message += " by agent \(writes.last?.agent ?? "")" }
         guard let doubt = failures.doubt else { return }
         message += "; \(doubt)"
         isDoubtful = true

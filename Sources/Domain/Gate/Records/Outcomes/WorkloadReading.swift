@@ -28,7 +28,7 @@ package struct WorkloadReading: Sendable {
     package var labelQuery: String? { Self.query(for: object[path: "spec", "selector", "matchLabels"]) }
 
     /// A map of labels as the selector of a list request; nil if it is empty.
-    package static func query(for selector: JSONValue?) -> String? {
+    static func query(for selector: JSONValue?) -> String? {
         let labels: [String: String] = selector.texts
         return labels.isEmpty ? nil : labels.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
     }
@@ -55,10 +55,20 @@ package struct WorkloadReading: Sendable {
 
     var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") }
 
-    /// Omits the template's annotations, so that the restart by a reloader is not taken for someone else's change.
+    /// The digests of the pod spec and of the template's metadata, which a restart changes.
     var template: String {
-        let spec: JSONValue = PodView.template(in: object["spec"]).spec
-        return String(ContentDigest.sha256([.string(uid ?? ""), spec]).suffix(16))
+        let pod: PodView = PodView.template(in: object["spec"])
+        let metadata: JSONValue = [pod.labels.json, pod.object[path: "metadata", "annotations"] ?? [:]]
+        return [pod.spec, metadata].map { ContentDigest.sha256([.string(uid ?? ""), $0]).suffix(12) }.joined(
+            separator: "-")
+    }
+
+    func hasSpec(of other: String) -> Bool { template.prefix(12) == other.prefix(12) }
+
+    /// Whether it still has an image that the write has set.
+    func hasImage(of write: RecordedWrite) -> Bool {
+        let images: [JSONValue?] = PodView.template(in: object["spec"]).containerSpecs.map { $0["image"] }
+        return write.changes.contains { $0.path.hasSuffix("/image") && images.contains($0.to) }
     }
 
     var readiness: String { "\(ready) of \(desired) pods ready" }

@@ -33,7 +33,10 @@ package struct WriteWatch: Sendable {
             }
         }
         var watched: RecordedWrite = write
-        watched.changes = write.kind == .service ? write.changes : []
+        // Only these are needed again, and the others can be large.
+        watched.changes = write.changes.filter {
+            write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/")
+        }
         watched.sealed = nil
         writes.insert(watched, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
         guard writes.count > VerdictRecordStatus.maximumWrites else { return }
@@ -63,8 +66,9 @@ package struct WriteWatch: Sendable {
         }
     }
 
-    /// The names of the Services whose selectors or ports were changed.
-    package var services: Set<String> { Set(writes.filter(\.changesEndpoints).map(\.name)) }
+    package var needsServices: Bool { writes.contains(where: ServiceReading.canBeAffected) }
+
+    package func needsEndpoints(of service: ServiceReading) -> Bool { writes.contains(where: service.isAffected) }
 
     /// - Parameter isThorough: whether to include workloads whose status shows no problem. Only their pods show restarts.
     package func needsPods(of workload: WorkloadReading, isThorough: Bool, at now: Timestamp) -> Bool {
@@ -92,10 +96,10 @@ package struct WriteWatch: Sendable {
 
     /// - Parameters:
     ///   - workloads: all of `kinds`, with the pods that `needsPods` asked for.
-    ///   - endpoints: the ready pods that each of `services` selects.
+    ///   - services: those that `needsEndpoints` asked for.
     /// - Returns: the regressions that this reading confirms, with their agents. They lack their namespace.
     package mutating func advance(
-        seeing workloads: [WorkloadReading], endpoints: [String: [PodView]] = [:], at now: Timestamp
+        seeing workloads: [WorkloadReading], services: [ServiceReading] = [], at now: Timestamp
     )
         -> [(agent: String, regression: Regression)]
     {
@@ -106,8 +110,7 @@ package struct WriteWatch: Sendable {
         var failures: [WorkloadFailure] = []
         for title in titles {
             let own: [RecordedWrite] = writes.filter { $0.observes(title) }
-            let expected: String? = own.last?.baseline(of: title)?.template
-            guard let reading = readings[title], reading.template == expected else {
+            guard let reading = readings[title], canMatter(own, to: reading) else {
                 failingSince[title] = nil
                 foreignSince[title] = foreignSince[title] ?? now
                 // The agent may be about to create what it has deleted.
@@ -119,7 +122,8 @@ package struct WriteWatch: Sendable {
                 continue
             }
             foreignSince[title] = nil
-            let failure = WorkloadFailure(of: reading, after: own, endpoints: endpoints, at: now)
+            let failure = WorkloadFailure(
+                of: reading, after: own, services: services, wasFailing: failingSince[title] != nil, at: now)
             failingSince[title] = failure.map { _ in failingSince[title] ?? now }
             if let failure { failures.append(failure) }
         }
@@ -128,6 +132,13 @@ package struct WriteWatch: Sendable {
         failingSince = failingSince.filter { title, _ in writes.contains { $0.observes(title) } }
         foreignSince = foreignSince.filter { title, _ in writes.contains { $0.observes(title) } }
         return regressions
+    }
+
+    /// False if someone else has changed the pod spec, and no failure could be traced to the writes any longer.
+    private func canMatter(_ own: [RecordedWrite], to workload: WorkloadReading) -> Bool {
+        workload.hasSpec(of: own.last?.baseline(of: workload.title)?.template ?? "")
+            || failingSince[workload.title] != nil
+            || own.contains { $0.kind == .configMap || workload.hasImage(of: $0) }
     }
 
     private mutating func measure(_ write: RecordedWrite, among workloads: [WorkloadReading]) {
@@ -182,6 +193,11 @@ package struct WriteWatch: Sendable {
             }
             let minutes: Int64 = (now - write.at).components.seconds / 60
             return conclude(write, .noRegression, "\(states.inWords) after \(minutes) minutes")
+        }
+        if failingSince[first.title] == nil, readings[first.title]?.hasSpec(of: first.template) == false,
+            writes.last(where: { $0.observes(first.title) })?.id == write.id
+        {
+            return conclude(write, .superseded, "\(first.title) was changed since")
         }
         let mayRegress: Bool = unsettled.contains { ($0.failing == 0 && $0.ready > 0) || failingSince[$0.title] != nil }
         guard !mayRegress || now >= write.at + WriteObservation.longestTime else { return }

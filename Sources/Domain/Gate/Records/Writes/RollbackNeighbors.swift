@@ -12,12 +12,48 @@ package enum RollbackNeighbors {
         kind == .configMap || kind.rawValue == "ServiceAccount"
     }
 
-    /// Whether a workload needs an object. A pod or a Job that has a controller follows that one.
-    package static func uses(_ write: RecordedWrite, _ workload: JSONValue) -> Bool {
+    /// A pod or a Job that has a controller follows that one.
+    private static func isIndependentAndActive(_ workload: JSONValue) -> Bool {
         let status: JSONValue? = workload["status"]
-        guard !workload.owners.contains(where: \.isController), !PodView(workload).isFinished,
-            !status.hasCondition("Complete"), !status.hasCondition("Failed")
-        else { return false }
+        return !workload.owners.contains(where: \.isController) && !PodView(workload).isFinished
+            && !status.hasCondition("Complete") && !status.hasCondition("Failed")
+    }
+
+    /// The paths of the keys that the rollback would remove from a ConfigMap, and that a workload names.
+    package static func keys(removedBy reversal: WriteReversal, from name: String, neededBy workload: JSONValue)
+        -> [String]
+    {
+        func keys(in value: JSONValue?) -> [JSONValue] {
+            if let elements = value?.arrayValue { return elements.flatMap { keys(in: $0) } }
+            return (value?.objectValue ?? [:]).flatMap { field, member -> [JSONValue] in
+                guard ["configMap", "configMapKeyRef"].contains(field) else { return keys(in: member) }
+                let uses: [JSONValue] = member["name"] == .string(name) ? member["items"]?.arrayValue ?? [member] : []
+                return uses.compactMap { $0["key"] }
+            }
+        }
+        guard isIndependentAndActive(workload) else { return [] }
+        return keys(in: workload["spec"]).compactMap(\.stringValue).filter { removes($0, reversal) }.map {
+            "/data/\($0)"
+        }
+    }
+
+    package static func removesKeys(_ reversal: WriteReversal) -> Bool {
+        (reversal.before?["data"]?.objectValue?.keys ?? []).contains { removes($0, reversal) }
+    }
+
+    private static func removes(_ key: String, _ reversal: WriteReversal) -> Bool {
+        reversal.before?["data"]?[key] != nil && reversal.after != nil && reversal.after?["data"]?[key] == nil
+    }
+
+    /// The ConfigMaps that the object would read again.
+    package static func configMaps(restoredBy reversal: WriteReversal) -> [String] {
+        let current: [String] = EffectSearch.configMaps(in: reversal.before?["spec"])
+        return EffectSearch.configMaps(in: reversal.after?["spec"]).filter { !current.contains($0) }
+    }
+
+    /// Whether a workload needs an object.
+    package static func uses(_ write: RecordedWrite, _ workload: JSONValue) -> Bool {
+        guard isIndependentAndActive(workload) else { return false }
         if write.kind == .configMap { return EffectSearch.mentions(write.name, in: workload["spec"]) }
         return [PodView(workload), PodView.template(in: workload["spec"])].contains {
             $0.spec["serviceAccountName"] == .string(write.name)

@@ -32,13 +32,19 @@ package struct WriteReversal: Sendable, Hashable {
     package private(set) var remainders: [Remainder] = []
     /// Where someone else wrote after the agent. Earlier writes to these fields must stay, too.
     private var overwritten: [[String]] = []
+    private let needed: [String: String]
 
     /// - Parameters:
     ///   - writes: to one object, the latest first.
     ///   - live: the object of that name; nil if there is none.
     ///   - holder: see `RecordedWrite.locked`.
-    ///   - isReplacement: whether the object took the place of a deleted one, as with `kubectl replace --force`.
-    package init(of writes: [RecordedWrite], live: JSONValue?, holder: JSONValue?, isReplacement: Bool = false) {
+    ///   - replaced: a deleted object whose place this one may have taken, as with `kubectl replace --force`.
+    ///   - needed: the paths of fields that must stay, each with the workload that needs it.
+    package init(
+        of writes: [RecordedWrite], live: JSONValue?, holder: JSONValue?, replaced: String? = nil,
+        needed: [String: String] = [:]
+    ) {
+        self.needed = needed
         guard let latest = writes.first else { return }
         let creation: RecordedWrite? = writes.first { $0.verb == .create }
         guard let live, WithheldUID.stored(latest.uidDigest, names: live[path: "metadata", "uid"]?.stringValue),
@@ -66,7 +72,7 @@ package struct WriteReversal: Sendable, Hashable {
         let patch: JSONValue? = JSONMergePatch.difference(from: content, to: restored)
         if let creation, creation.omission == nil {
             let object: JSONValue = live.merging(patch: patch ?? [:])
-            guard let reason = Self.reason(toKeep: object, createdBy: creation, isReplacement: isReplacement) else {
+            guard let reason = Self.reason(toKeep: object, createdBy: creation, replaced: replaced) else {
                 self.remainders = []
                 self.before = content
                 self.action = .delete
@@ -102,6 +108,10 @@ package struct WriteReversal: Sendable, Hashable {
         for field in write.changes {
             let steps: [String] = ChangedField.steps(of: field.path)
             let current: JSONValue? = ChangedField.value(at: steps, in: content)
+            if let user = needed[field.path] {
+                keep(write, field.path, because: "\(user) needs it")
+                continue
+            }
             var written: ChangedField?
             let isPrevious: Bool
             if let sealed = seals[field.path] {
@@ -141,10 +151,12 @@ package struct WriteReversal: Sendable, Hashable {
     }
 
     /// Why an object that the agent created is not deleted; nil if it is.
-    private static func reason(toKeep object: JSONValue, createdBy write: RecordedWrite, isReplacement: Bool)
+    private static func reason(toKeep object: JSONValue, createdBy write: RecordedWrite, replaced: String?)
         -> String?
     {
-        if isReplacement { return "it replaced a deleted object of the same name, so nothing would be left" }
+        if let replaced {
+            return "it may have replaced \(replaced), which cannot be restored; delete it yourself if not"
+        }
         if ["PersistentVolumeClaim", "PersistentVolume", "Namespace"].contains(write.kind.name)
             || object[path: "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"] == "Delete"
         {

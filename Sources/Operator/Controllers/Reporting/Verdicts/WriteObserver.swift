@@ -134,8 +134,8 @@ actor WriteObserver {
             var next: WriteWatch = watched.watch
             let workloads: [WorkloadReading] = try await workloads(
                 of: next, isThorough: watched.readings.isMultiple(of: 3), in: namespace, context)
-            let endpoints: [String: [PodView]] = try await endpoints(of: next.services, in: namespace, context)
-            for (agent, var regression) in next.advance(seeing: workloads, endpoints: endpoints, at: now) {
+            let services: [ServiceReading] = try await services(of: next, in: namespace, context)
+            for (agent, var regression) in next.advance(seeing: workloads, services: services, at: now) {
                 regression.namespace = namespace
                 let uid: String? = workloads.first { $0.kind == regression.kind && $0.name == regression.name }?.uid
                 try await RegressionReporter(context: context, lock: admissionLock)
@@ -177,20 +177,19 @@ actor WriteObserver {
         return readings
     }
 
-    private func endpoints(of names: Set<String>, in namespace: String, _ context: ControllerContext)
-        async throws -> [String: [PodView]]
+    private func services(of watch: WriteWatch, in namespace: String, _ context: ControllerContext) async throws
+        -> [ServiceReading]
     {
-        guard !names.isEmpty else { return [:] }
+        guard watch.needsServices else { return [] }
         let kind = ResourceKind(group: "", version: "v1", kind: "Service", plural: "services")
-        var endpoints: [String: [PodView]] = [:]
-        for service in try await context.client.list(kind, in: namespace, labelled: nil) {
-            guard let name = service[path: "metadata", "name"]?.stringValue, names.contains(name),
-                let query = WorkloadReading.query(for: service[path: "spec", "selector"])
-            else { continue }
-            let pods: [JSONValue] = try await context.client.list(.pod, in: namespace, labelled: query)
-            endpoints[name] = pods.map(PodView.init).filter(\.isServing)
+        var services: [ServiceReading] = []
+        for var service in try await context.client.list(kind, in: namespace, labelled: nil).map(ServiceReading.init) {
+            guard watch.needsEndpoints(of: service), let query = service.labelQuery else { continue }
+            service.endpoints = try await context.client.list(.pod, in: namespace, labelled: query).map(PodView.init)
+                .filter(\.isServing)
+            services.append(service)
         }
-        return endpoints
+        return services
     }
 
     private func warn(of error: any Error, in namespace: String) {
