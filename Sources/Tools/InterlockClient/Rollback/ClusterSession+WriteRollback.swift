@@ -22,12 +22,31 @@ extension ClusterSession {
             try await plan(&steps[index], holder: holders[namespace] ?? nil)
         }
         var lists: [[String]: [JSONValue]?] = [:]
+        for namespace in steps.filter(\.changesObject).map(\.namespace).withoutRepetition {
+            let objections: [String: String] = try await traffic(in: namespace, after: steps).objections
+            for index in steps.indices where steps[index].changesObject {
+                steps[index].obstacle = objections[steps[index].version.uid ?? ""]
+            }
+        }
         // Workloads first, because one that cannot be restored keeps needing its ConfigMaps.
         let usable: (Int) -> Bool = { [steps] in RollbackNeighbors.canBeUsed(steps[$0].writes[0].kind) }
         for index in steps.indices.filter({ !usable($0) }) + steps.indices.filter(usable) {
             steps[index] = try await withNeighbors(steps[index], among: steps, &lists)
         }
         return steps
+    }
+
+    /// A kind that the user may not list adds no objection.
+    private func traffic(in namespace: String, after steps: [WriteRollback]) async throws -> RollbackTraffic {
+        func fates(_ kinds: [TargetKind]) async throws -> [RollbackTraffic.Fate] {
+            var objects: [JSONValue] = []
+            for kind in kinds { objects += try await readableObjects(of: kind, in: namespace) ?? [] }
+            return objects.map { ($0, steps.result(for: $0)) }
+        }
+        return RollbackTraffic(
+            workloads: try await fates(WorkloadReading.kinds),
+            services: try await fates([TargetKind(group: "", name: "Service")]),
+            ingresses: try await fates([TargetKind(group: "networking.k8s.io", name: "Ingress")]))
     }
 
     /// The step with what it means for other objects, and with the objection of the API server, if there is one.
@@ -62,6 +81,9 @@ extension ClusterSession {
             guard try await list(.configMap)?.contains(where: { PodView($0).name == name }) == false else { continue }
             step.obstacle = "it would need the ConfigMap \(name) again, which no longer exists; restore that first"
         }
+        if let name = RollbackNeighbors.secrets(restoredBy: step.reversal).first(where: step.changedSecrets.contains) {
+            step.obstacle = "it would need the earlier content of the Secret \(name), which cannot be restored"
+        }
         guard case .restore = step.action else { return step }
         if RollbackNeighbors.leavesPods(step.reversal, of: write.kind) {
             let pods: [PodView]? = try await list(.pod)?.map(PodView.init)
@@ -71,7 +93,8 @@ extension ClusterSession {
         // Only the mix with someone else's change can be invalid. Any other error shows when the step is written.
         do throws(APIError) { try await self.write(step, isDryRun: true) } catch {
             if let status = error.status, status.code == 422 {
-                step.obstacle = "the result would be invalid, so edit it yourself: \(status.message)"
+                step.obstacle =
+                    "the result would be invalid, so edit it yourself, or select fewer writes: \(status.message)"
             }
         }
         return step

@@ -13,6 +13,8 @@ package struct WriteRollback: Sendable {
     package let writes: [RecordedWrite]
     /// The title of a deleted object whose place this one may have taken.
     let replaced: String?
+    /// The Secrets that an agent changed or deleted at about the same time. Interlock cannot restore them.
+    let changedSecrets: Set<String>
     /// The paths of fields that must stay, each with the workload that needs it.
     var needed: [String: String] = [:]
     package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holder: nil)
@@ -47,7 +49,14 @@ package struct WriteRollback: Sendable {
 
     /// What cannot be rolled back, and why.
     package var remainders: [String] {
-        obstacle.map { [$0] } ?? reversal.remainders.map { "\($0.path ?? "write/\($0.write)"): \($0.reason)" }
+        if let obstacle { return [obstacle] }
+        let isPaused: Bool = changesTemplate && reversal.after?[path: "spec", "paused"] == true
+        return reversal.remainders.map { "\($0.path ?? "write/\($0.write)"): \($0.reason)" }
+            + (isPaused ? ["its pods, because it is paused; run kubectl rollout resume afterward"] : [])
+    }
+
+    private var changesTemplate: Bool {
+        reversal.before?[path: "spec", "template"] != reversal.after?[path: "spec", "template"]
     }
 
     /// What the user should know besides the diff, as sentences.
@@ -58,9 +67,7 @@ package struct WriteRollback: Sendable {
             let names: String = stuckPods.map(\.name).inWords
             notes.append("These pods started after the writes and are not ready, so they are replaced: \(names).")
         }
-        if reversal.before?[path: "spec", "template"] != reversal.after?[path: "spec", "template"],
-            reversal.after?[path: "spec", "strategy", "type"] == "Recreate"
-        {
+        if changesTemplate, reversal.after?[path: "spec", "strategy", "type"] == "Recreate" {
             notes.append("Its strategy is Recreate, so all its pods stop before their replacements start.")
         }
         if hasUnknownPods { notes.append("You cannot list pods. Those that are not ready may need to be deleted.") }
@@ -68,7 +75,9 @@ package struct WriteRollback: Sendable {
             notes.append("Ready pods that read it only at their start keep the current values until they restart.")
         }
         if let release {
-            notes.append("Helm does not learn of this. If Helm made the writes, run helm rollback \(release) instead.")
+            notes.append(
+                "It belongs to the Helm release \(release), whose next upgrade may conflict with this edit. If Helm made the writes, prefer helm \(deletesObject ? "rollback or helm uninstall" : "rollback")."
+            )
         }
         return notes
     }
@@ -88,8 +97,13 @@ package struct WriteRollback: Sendable {
                 $0.namespace == oldest.namespace && oldest.write.mayReplace($0.write)
                     && !created.contains(identity(of: $0))
             }
+            let secrets: [PassedWrites.Entry] = passed.all.filter {
+                $0.namespace == oldest.namespace && $0.write.kind == .secret && $0.write.verb != .create
+                    && oldest.write.at - $0.write.at <= .seconds(3_600)
+            }
             return WriteRollback(
-                namespace: oldest.namespace, writes: entries.map(\.write), replaced: replaced?.write.title)
+                namespace: oldest.namespace, writes: entries.map(\.write), replaced: replaced?.write.title,
+                changedSecrets: Set(secrets.map(\.write.name)))
         }
         func isEarly(_ step: WriteRollback) -> Bool {
             step.writes[0].kind == .configMap && step.writes.allSatisfy { $0.verb == .update }

@@ -185,6 +185,53 @@ struct WriteReversalTests {
         #expect(reversal.action == .restore(["data": ["MODE": "a"]]) && reversal.remainders.map(\.path) == paths)
     }
 
+    @Test("a rollback that would cut a working Service or Ingress off is refused, and no other")
+    func traffic() {
+        func workload(_ app: String, port: String = "api", replicas: Int = 1) -> JSONValue {
+            let template: JSONValue = [
+                "metadata": ["labels": ["app": .string(app)]],
+                "spec": ["containers": [["ports": [["name": .string(port)]]]]],
+            ]
+            return [
+                "metadata": ["uid": .string(app)], "spec": ["replicas": replicas.json, "template": template],
+                "status": ["readyReplicas": replicas.json],
+            ]
+        }
+        func service(_ app: String) -> JSONValue {
+            [
+                "metadata": ["name": "web", "uid": "service"],
+                "spec": ["selector": ["app": .string(app)], "ports": [["targetPort": "api"]]],
+            ]
+        }
+        func kept(_ workloads: [RollbackTraffic.Fate], service then: JSONValue?, hasIngress: Bool = false) -> [String] {
+            let ingress: JSONValue = ["spec": ["defaultBackend": ["service": ["name": "web"]]]]
+            return RollbackTraffic(
+                workloads: workloads, services: [(service("new"), then)],
+                ingresses: hasIngress ? [(ingress, ingress)] : []
+            ).objections.keys.sorted()
+        }
+        let (new, old, idle) = (workload("new"), workload("old"), workload("old", replicas: 0))
+        #expect(kept([(new, nil), (old, old)], service: service("old")) == [])
+        #expect(kept([(new, nil)], service: nil) == [])
+        #expect(kept([(new, workload("new", replicas: 0))], service: service("new")) == [])
+        #expect(kept([(new, nil), (idle, idle)], service: service("old")) == ["new", "service"])
+        #expect(kept([(new, nil)], service: service("new")) == ["new", "service"])
+        #expect(kept([(new, workload("new", port: "http"))], service: service("new")) == ["new", "service"])
+        #expect(kept([(new, new)], service: nil, hasIngress: true) == ["service"])
+    }
+
+    @Test("a restored reference names the Secret whose earlier keys it needs")
+    func secretReference() throws {
+        func web(_ key: JSONValue) -> JSONValue {
+            WriteWorld.web(container: [
+                "env": [["name": "A", "valueFrom": ["secretKeyRef": ["name": "db", "key": key]]]]
+            ])
+        }
+        var life = Life(live: web("old"))
+        try life.write(web("new"))
+        #expect(RollbackNeighbors.secrets(restoredBy: life.rollBack()) == ["db"])
+    }
+
     @Test("a deletion, a Secret, a connection and a huge write are listed with their reasons")
     func impossible() throws {
         let secret = WriteWorld.object("Secret", ["data": ["password": "b2xk"]])

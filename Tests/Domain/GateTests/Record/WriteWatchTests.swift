@@ -48,9 +48,10 @@ struct WriteWatchTests {
         var watch = WriteWatch()
         var pods = [old, old]
         var second = 0
-        var settings: JSONValue = [:]
+        var settings: JSONValue? = [:]
         var services: [ServiceReading] = []
         var agent = "helper"
+        var updated = 0
         var metadata: JSONValue = ["labels": ["app": "web"]]
         var container: JSONValue = ["envFrom": [["configMapRef": ["name": "settings"]]]]
         var results: [String: WriteObservation] = [:]
@@ -62,7 +63,12 @@ struct WriteWatchTests {
             let spec: JSONValue = ["template": ["metadata": metadata]]
             return WriteWorld.web(
                 replicas: 2, container: container,
-                ["spec": spec, "status": ["replicas": pods.count.json, "readyReplicas": ready.json]])
+                [
+                    "spec": spec,
+                    "status": [
+                        "replicas": pods.count.json, "readyReplicas": ready.json, "updatedReplicas": updated.json,
+                    ],
+                ])
         }
 
         mutating func write(_ patch: JSONValue) {
@@ -98,7 +104,7 @@ struct WriteWatchTests {
                 var reading = WorkloadReading(TargetKind(group: "apps", name: "Deployment"), web)
                 let now = Fixture.now + .seconds(time)
                 if watch.needsPods(of: reading, isThorough: true, at: now) { reading.selected = pods.map(PodView.init) }
-                if watch.needsConfigMaps(of: reading) { reading.note(configMap: settings) }
+                if watch.needsConfigMaps(of: reading) { reading.note(configMap: settings, named: "settings") }
                 reports += watch.advance(seeing: [reading], services: services, at: now).map { (time, $0.regression) }
                 results.merge(watch.takeChanges()) { $1 }
             }
@@ -281,6 +287,30 @@ struct WriteWatchTests {
         shop.pods.append(Self.pod(Self.crashed(at: 20)))
         shop.pass(60)
         #expect(shop.reports.map(\.regression.isDoubtful) == [true])
+    }
+
+    @Test("a pod that waits for a missing ConfigMap is reported within two minutes")
+    func missingVolume() {
+        var shop = Shop()
+        shop.write(["volumeMounts": [["name": "v", "mountPath": "/v"]]])
+        shop.settings = nil
+        let pending: JSONValue = [
+            "spec": ["volumes": [["name": "v", "configMap": ["name": "settings"]]]], "status": ["phase": "Pending"],
+        ]
+        shop.pods = [Self.pod(Self.waiting("ContainerCreating"), pending)]
+        shop.pass(120)
+        #expect(shop.results["w1"]?.message?.contains("the ConfigMap settings does not exist") == true)
+    }
+
+    @Test("after a finished rollout, only a failure of its own pods counts for the breaker", arguments: [5, 40])
+    func replacements(created: Int) {
+        var shop = Shop()
+        shop.write(["args": ["--verbose"]])
+        (shop.pods, shop.updated) = ([Self.pod(created: 5, ready: 6), Self.pod(created: 5, ready: 6)], 2)
+        shop.pass(30)
+        shop.pods = [Self.pod(created: created, Self.crashed(at: 40))]
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.isDoubtful) == [created == 5 ? nil : true])
     }
 
     @Test("a pod that never becomes ready is reported in the end")

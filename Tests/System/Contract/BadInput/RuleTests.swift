@@ -122,6 +122,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
         BrokenRule(
             GuardPolicy.kind, "set an amount: maxHourly, maxDaily, maxMonthly or maxPerTask",
             [add("/spec/budget", ["currency": "USD"])]),
+        BrokenRule(GuardPolicy.kind, "set failures, regressions or both", [add("/spec/autonomy/circuitBreaker", [:])]),
         BrokenRule(GuardPolicy.kind, "teamLabel is only for per: Team", [add("/spec/budget/teamLabel", "team")]),
         BrokenRule(
             GuardPolicy.kind, "quorum is higher than the number of people in from",

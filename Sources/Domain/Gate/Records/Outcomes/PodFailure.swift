@@ -25,6 +25,7 @@ enum PodFailure: Sendable, Hashable {
         let usualStart: Duration?
         /// Whether no pod of the workload is ready.
         let isDown: Bool
+        let missingConfigMaps: [String]
 
         var changesProbe: Bool { !aspects.isDisjoint(with: [.changedProbe, .newProbe]) }
     }
@@ -84,7 +85,15 @@ enum PodFailure: Sendable, Hashable {
             // Otherwise the cluster has no room, as after a scale-up or the loss of a node.
             return background.aspects.contains(.placement) && age >= longestScheduling ? .unschedulable : nil
         }
-        guard let start = pod.runningSince else { return age >= longestStart ? .neverReady : nil }
+        guard let start = pod.runningSince else {
+            // Only an event says that the kubelet is waiting for a volume.
+            let needed: [String] = (pod.spec["volumes"]?.arrayValue ?? []).compactMap { $0["configMap"] }
+                .filter { $0["optional"] != true }.compactMap { $0["name"]?.stringValue }
+            if let name = needed.first(where: background.missingConfigMaps.contains) {
+                return .start(reason: "the ConfigMap \(name) does not exist")
+            }
+            return age >= longestStart ? .neverReady : nil
+        }
         // The kubelet restarts a container that exceeds the time of its startup probe.
         let statuses: [JSONValue] = pod.object[path: "status", "containerStatuses"]?.arrayValue ?? []
         if statuses.contains(where: { $0["started"] == false }) { return nil }

@@ -50,8 +50,7 @@ package struct ServiceReading: Sendable {
 
     /// A port number proves nothing, because pods need not declare their ports.
     private func missingPort(after write: RecordedWrite) -> String? {
-        let declared: [JSONValue] = endpoints.flatMap(\.containerSpecs).flatMap { $0["ports"]?.arrayValue ?? [] }
-            .compactMap { $0["name"] }
+        let declared: [JSONValue] = endpoints.flatMap(\.portNames)
         let targets: [JSONValue] = write.changes.compactMap {
             $0.path.hasSuffix("/targetPort") ? $0.to : $0.to?["targetPort"]
         }
@@ -63,4 +62,6 @@ package struct ServiceReading: Sendable {
 
 extension PodView {
     var containerSpecs: [JSONValue] { ["containers", "initContainers"].flatMap { spec[$0]?.arrayValue ?? [] } }
+
+    var portNames: [JSONValue] { containerSpecs.flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["name"] } }
 }

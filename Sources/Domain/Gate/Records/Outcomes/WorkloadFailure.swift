@@ -19,9 +19,10 @@ struct WorkloadFailure {
     /// - Parameters:
     ///   - writes: the open writes that can affect the workload, the oldest first.
     ///   - wasFailing: whether the previous reading showed a failure.
+    ///   - rolledOutAt: when all pods were last seen ready with the template of the writes.
     init?(
         of workload: WorkloadReading, after writes: [RecordedWrite], services: [ServiceReading], wasFailing: Bool,
-        at now: Timestamp
+        rolledOutAt: Timestamp?, at now: Timestamp
     ) {
         let baselines: [ObservedWorkload] = writes.compactMap { $0.baseline(of: workload.title) }
         // A later write can have seen the rollout of an earlier one.
@@ -41,7 +42,8 @@ struct WorkloadFailure {
         let serving: Int = workload.pods.count { $0.isActive && $0.hasReadyContainers }
         let background = PodFailure.Background(
             since: since, aspects: aspects,
-            usualStart: baselines.compactMap(\.startSeconds).max().map { .seconds($0) }, isDown: serving == 0)
+            usualStart: baselines.compactMap(\.startSeconds).max().map { .seconds($0) }, isDown: serving == 0,
+            missingConfigMaps: workload.missingConfigMaps)
         let failures: [PodFailure] = workload.pods.compactMap { PodFailure(of: $0, background, at: now) }
         let hasLostPods: Bool = serving < min(before.ready, workload.desired)
         let isWorse: Bool = before.failing == 0 || (failures.count > before.failing && hasLostPods)
@@ -52,6 +54,14 @@ struct WorkloadFailure {
             let count: String = NumberText.count(failures.count { $0 == failure }, "pod")
             text = "\(count) of \(workload.title) \(failure.text), with \(workload.readiness)"
             if failure.dependsOnConfiguration { doubt = otherChange(since: since, toTemplate: left) }
+            // The template has worked, so something that only new pods read has probably changed.
+            if let rolledOutAt, !writes.contains(where: { $0.kind == .configMap }),
+                workload.pods.allSatisfy({
+                    PodFailure(of: $0, background, at: now) == nil || $0.createdAt ?? now > rolledOutAt
+                })
+            {
+                doubt = doubt ?? "its pods were ready after the write, and only their replacements fail"
+            }
             if !workload.hasSpec(of: left) { keepWritesInForce(for: failure, wasFailing: wasFailing) }
         } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template),
             workload.hasSpec(of: left)

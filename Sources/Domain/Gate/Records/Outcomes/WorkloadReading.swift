@@ -13,6 +13,7 @@ package struct WorkloadReading: Sendable {
     /// Those that its selector matches; nil if they were not read.
     package var selected: [PodView]?
     private(set) var configMapChanges: [String: Timestamp] = [:]
+    private(set) var missingConfigMaps: [String] = []
 
     package init(_ kind: TargetKind, _ object: JSONValue) {
         self.kind = kind
@@ -51,6 +52,11 @@ package struct WorkloadReading: Sendable {
     var isSettled: Bool {
         let generation: Int64 = object[path: "metadata", "generation"]?.integerValue ?? 0
         return unready == 0 && status?["observedGeneration"]?.integerValue ?? 0 >= generation
+    }
+
+    /// Whether all its pods have the current template, and are ready.
+    var isRolledOut: Bool {
+        isSettled && (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 >= desired
     }
 
     var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") }
@@ -99,12 +105,15 @@ package struct WorkloadReading: Sendable {
     }
 
     /// Notes when one of `configMaps` was last written.
-    package mutating func note(configMap: JSONValue) {
+    ///
+    /// - Parameter configMap: nil if it does not exist.
+    package mutating func note(configMap: JSONValue?, named name: String) {
+        guard let configMap else { return missingConfigMaps.append(name) }
         let times: [Timestamp] = (configMap[path: "metadata", "managedFields"]?.arrayValue ?? []).compactMap {
             $0["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
         }
         // A ConfigMap is usually created together with its workload.
-        configMapChanges[PodView(configMap).name] = times.max().flatMap {
+        configMapChanges[name] = times.max().flatMap {
             $0 == PodView(configMap).createdAt ? nil : $0
         }
     }

@@ -20,6 +20,7 @@ package struct WriteWatch: Sendable {
     /// By the titles of workloads.
     private var failingSince: [String: Timestamp] = [:]
     private var foreignSince: [String: Timestamp] = [:]
+    private var rolledOutAt: [String: Timestamp] = [:]
 
     package init() {}
 
@@ -82,8 +83,10 @@ package struct WriteWatch: Sendable {
         }
     }
 
-    /// Only a failure needs the times of the workload's ConfigMaps.
-    package func needsConfigMaps(of workload: WorkloadReading) -> Bool { failingSince[workload.title] != nil }
+    /// They can explain a failure, or a pod that does not start.
+    package func needsConfigMaps(of workload: WorkloadReading) -> Bool {
+        failingSince[workload.title] != nil || workload.pods.contains(where: \.isUnstarted)
+    }
 
     // MARK: Deciding
 
@@ -122,8 +125,11 @@ package struct WriteWatch: Sendable {
                 continue
             }
             foreignSince[title] = nil
+            if rolledOutAt[title] ?? now < own.last?.at ?? now { rolledOutAt[title] = nil }
+            if reading.isRolledOut, failingSince[title] == nil { rolledOutAt[title] = now }
             let failure = WorkloadFailure(
-                of: reading, after: own, services: services, wasFailing: failingSince[title] != nil, at: now)
+                of: reading, after: own, services: services, wasFailing: failingSince[title] != nil,
+                rolledOutAt: rolledOutAt[title], at: now)
             failingSince[title] = failure.map { _ in failingSince[title] ?? now }
             if let failure { failures.append(failure) }
         }
@@ -131,6 +137,7 @@ package struct WriteWatch: Sendable {
         for write in writes { finish(write, seeing: readings, at: now) }
         failingSince = failingSince.filter { title, _ in writes.contains { $0.observes(title) } }
         foreignSince = foreignSince.filter { title, _ in writes.contains { $0.observes(title) } }
+        rolledOutAt = rolledOutAt.filter { title, _ in writes.contains { $0.observes(title) } }
         return regressions
     }
 

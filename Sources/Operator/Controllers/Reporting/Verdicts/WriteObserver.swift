@@ -169,7 +169,7 @@ actor WriteObserver {
                 for name in watch.needsConfigMaps(of: reading) ? reading.configMaps.prefix(10) : [] {
                     let reference = ResourceReference(
                         kind: .configMap, key: ObjectKey(namespace: namespace, name: name))
-                    if let configMap = try await context.client.get(reference) { reading.note(configMap: configMap) }
+                    reading.note(configMap: try await context.client.get(reference), named: name)
                 }
                 readings.append(reading)
             }

@@ -9,6 +9,8 @@ import Text
 /// The rollback of direct writes.
 extension RollbackCommand {
     private static let prefix: String = "write/"
+    /// The controller usually records a write within this time.
+    private static let recordingTime: Duration = .seconds(3)
 
     /// Nil if the arguments name a task or an agent.
     func writeFilter() throws -> PassedWrites.Filter? {
@@ -36,6 +38,11 @@ extension RollbackCommand {
         _ filter: PassedWrites.Filter, _ session: ClusterSession, _ confirmation: Confirmation, _ terminal: Terminal
     ) async throws {
         let scope = try await PendingScope(of: allNamespaces ? session.inNamespace("") : session)
+        if filter.ids.isEmpty {
+            terminal.progress("Waiting for the agent's latest writes to be recorded")
+            try await Task.sleep(for: Self.recordingTime)
+            terminal.clearProgress()
+        }
         let passed: PassedWrites = try await session.passedWrites(in: scope.namespaces, matching: filter)
         try require(passed, in: scope)
         let steps: [WriteRollback] = try await session.rollback(of: passed)
@@ -61,6 +68,12 @@ extension RollbackCommand {
                         "interlock: \(printable(step.title)): \(ClientError(error).message)")
                 }
             }
+        }
+        let known: Set<String> = Set(passed.entries.map(\.write.id))
+        if try await session.passedWrites(in: scope.namespaces, matching: filter).entries.contains(where: {
+            !known.contains($0.write.id)
+        }) {
+            throw CommandExit.error("more writes were recorded meanwhile; halt the agent, and repeat the command")
         }
         if incomplete > 0 {
             throw CommandExit.error(
