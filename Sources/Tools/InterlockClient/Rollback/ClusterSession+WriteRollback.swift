@@ -24,7 +24,7 @@ extension ClusterSession {
         var lists: [[String]: [JSONValue]?] = [:]
         for namespace in steps.filter(\.changesObject).map(\.namespace).withoutRepetition {
             let objections: [String: String] = try await traffic(in: namespace, after: steps).objections
-            for index in steps.indices where steps[index].changesObject {
+            for index in steps.indices where steps[index].changesObject && steps[index].namespace == namespace {
                 steps[index].obstacle = objections[steps[index].version.uid ?? ""]
             }
         }
