@@ -74,6 +74,8 @@ struct WriteOutcomeTests {
             try await stage.cluster.expect(GuardPolicy.self, policy, to: "count all") { $0.status.gpusCommitted == 20 }
             #expect(try await stage.attempt(Self.four).isAllowed)
             #expect(try await !stage.attempt(Self.four, on: "search").isAllowed)
+            // Otherwise, the status from before the reservation would pass for its release.
+            try await stage.cluster.expect(GuardPolicy.self, policy, to: "reserve") { $0.status.gpusCommitted == 22 }
             try await stage.leases.clock.advance(by: WorkloadList.writeTime)
             try await stage.cluster.expect(GuardPolicy.self, policy, to: "free it") { $0.status.gpusCommitted == 20 }
             #expect(try await stage.write(Self.four, to: "search"))
