@@ -65,7 +65,14 @@ extension ContractSuite {
         func lostRole() async throws {
             try await UserFixture.open { users in
                 let (key, _) = try await users.waitingTask()
-                let browser = try Browser(try users.place.sandbox.server.person("alice"))
+                // The group of approvers keeps losing roles while the namespaces of earlier tests are deleted.
+                let (server, user) = (users.place.sandbox.server, "contract-former-approver")
+                try await users.place.sandbox.bind("interlock-approver", toUser: user)
+                try await eventually("the role to be in force") {
+                    guard server.capabilities.evaluatesRBAC else { return true }
+                    return try await server.isAllowed(user, "list", AgentTask.kind, namespace: key.namespace)
+                }
+                let browser = try Browser(server.client(as: user, groups: ["contract-readers"]))
                 for (path, text) in [("/", key.name), ("/money.csv", "month,namespace,spent")] {
                     let page = try await browser.send(path, remembering: ["kube-system", key.namespace])
                     #expect(page.status == 200 && page.text.contains(text), "\(path): \(page)")

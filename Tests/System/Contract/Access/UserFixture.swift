@@ -29,7 +29,7 @@ struct UserFixture: Sendable {
                     "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "interlock-reader",
                 ],
                 "subjects": .array(
-                    ["platform-approvers", "ai-agents"].map {
+                    ["platform-approvers", "ai-agents", "contract-readers"].map {
                         ["apiGroup": "rbac.authorization.k8s.io", "kind": "Group", "name": .string($0)]
                     }),
             ])
