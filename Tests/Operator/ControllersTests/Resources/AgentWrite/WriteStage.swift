@@ -196,7 +196,7 @@ struct WriteStage: Sendable {
     /// The only task, when it waits for approval.
     func waitingTask() async throws -> AgentTask {
         let tasks = try await tasks()
-        try #require(tasks.count == 1)
+        try #require(tasks.count == 1, "\(tasks.map { $0.json.text() })")
         return try await cluster.expectPhase(.awaitingApproval, of: tasks[0].key)
     }
 
