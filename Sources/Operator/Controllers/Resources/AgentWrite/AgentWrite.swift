@@ -104,9 +104,10 @@ struct AgentWrite: Sendable {
     /// Whether the webhook has created a task for this very write. Placeholders make different writes look alike, but
     /// their tasks have different names.
     func isRequested(by other: AgentTask) -> Bool {
+        // Where nothing could seal the patch, the stored task has it unmasked.
         let isFirst: Bool =
             other.metadata.name.hasPrefix(task.metadata.name)
-            && other.spec.writes.first?.patch == task.spec.writes.first?.patch
+            && other.spec.writes.first?.masked.patch == task.spec.writes.first?.masked.patch
         return isRequester(of: other) && (isFirst || other.spec.writes.contains { $0.name == joiningName })
     }
 

@@ -48,16 +48,22 @@ struct HelmPlanTests {
         }
     }
 
-    @Test("a repeated request joins the first one, even if that got its plan after it was looked for")
-    func plannedMeanwhile() async throws {
+    @Test(
+        "a repeated request joins the first one, even if that got its plan after it was looked for",
+        arguments: [false, true])
+    func plannedMeanwhile(hasHiddenValues: Bool) async throws {
         try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
             let old = try #require(try await stage.cluster.access.get(stage.reference("chat")))
-            let parts: JSONValue = ["oldObject": old, "object": old.merging(patch: WriteStage.replicas(3))]
-            _ = try await stage.ask("UPDATE", about: "chat", WriteStage.deployment, parts)
+            let (operation, name, kind) =
+                hasHiddenValues ? ("CREATE", "news", .configMap) : ("UPDATE", "chat", WriteStage.deployment)
+            let parts: JSONValue =
+                hasHiddenValues
+                ? ["object": Self.settings] : ["oldObject": old, "object": old.merging(patch: WriteStage.replicas(3))]
+            _ = try await stage.ask(operation, about: name, kind, parts)
             let task = try await stage.waitingTask()
             try await ControllerCaches.catchUp()
             let judge = stage.controller.writes.judge(through: nil)
-            let review = try stage.review("UPDATE", about: "chat", WriteStage.deployment, parts)
+            let review = try stage.review(operation, about: name, kind, parts)
             let write = AgentWrite(
                 review, try await review.write(through: judge.context.client), in: judge.context.cluster,
                 at: judge.context.now())
