@@ -54,16 +54,22 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [verdictrecords/status]
   verbs: [patch]
-# Agents read their configuration from ConfigMaps.
+# It watches the ConfigMaps that it delivers to agents, and reads those that a change is about. It writes its own with the roles
+# interlock-records and interlock-delivery, and others only with a role from an admin.
 - apiGroups: [""]
   resources: [configmaps]
-  verbs: [get, list, watch, create, patch, delete]
+  verbs: [get, list, watch]
+# The dry run that tests its webhook. The admission policy interlock-planning refuses to store this object.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [interlock-webhook-probe]
+  verbs: [create, patch]
 # Policies select namespaces by their labels.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list, watch]
-# Provider objects of admitted pools. Interlock owns its Karpenter NodePools. For Cluster API, it only sets the size of existing
-# objects, and cannot create or delete them.
+# Provider objects of admitted pools. Interlock owns its Karpenter NodePools. For Cluster API, the admission policy
+# interlock-controller-machines allows only the size of existing objects.
 - apiGroups: [karpenter.sh]
   resources: [nodepools]
   verbs: [get, list, watch, create, patch, delete]
@@ -343,6 +349,73 @@ subjects:
   name: interlock
   namespace: interlock-system
 ---
+# The admission policy interlock-controller-namespace limits this role to the ConfigMaps that the controller created.
+# For: the controller
+# Bind: the installation binds it
+# Allows: to keep its own records
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: interlock-records
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  verbs: [create, patch, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: interlock-records
+  namespace: interlock-system
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: interlock-records
+subjects:
+- kind: ServiceAccount
+  name: interlock
+  namespace: interlock-system
+---
+# An agent can be in any namespace, and RBAC cannot select objects by their owner. The admission policy interlock-delivery does that
+# for this account, which has no object and therefore no token. The controller's own roles then show exactly what admins have opened.
+# For: the controller, as `interlock-delivery`
+# Bind: the installation binds it
+# Allows: to write the ConfigMaps of AgentConfigs
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: interlock-delivery
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  verbs: [get, create, patch, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: interlock-delivery
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: interlock-delivery
+subjects:
+- kind: ServiceAccount
+  name: interlock-delivery
+  namespace: interlock-system
+---
 # Leases and grants must end even if the roles of their agent are removed. The controller then acts as the account interlock-ending,
 # which has no object and therefore no token. The admission policy interlock-ending lets it only stop and shrink workloads.
 # For: the controller, as `interlock-ending`
@@ -405,7 +478,7 @@ subjects:
 ---
 # For: the controller
 # Bind: the installation binds it
-# Allows: to act as `interlock-ending`
+# Allows: to act as its three confined accounts
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -417,7 +490,7 @@ metadata:
 rules:
 - apiGroups: [""]
   resources: [serviceaccounts]
-  resourceNames: [interlock-ending]
+  resourceNames: [interlock-delivery, interlock-ending, interlock-planning]
   verbs: [impersonate]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -190,13 +190,16 @@ spec:
       !(request.resource.group == '' && request.resource.resource == 'secrets'
         && request.?name.orValue('') == 'interlock-webhook-generated')
   variables:
-  - name: labels
-    expression: "(object == null ? oldObject : object).metadata.?labels.orValue({})"
+  # The stored object counts too, or a patch could add a label to any ConfigMap.
+  - name: versions
+    expression: "(object == null ? [] : [dyn(object)]) + (oldObject == null ? [] : [dyn(oldObject)])"
   validations:
   - expression: |-
-      request.resource.resource == 'configmaps' && !('interlock.dev/allowed-signers' in variables.labels)
-      && (variables.labels.exists(k, k.startsWith('interlock.dev/'))
-        || variables.labels[?'app.kubernetes.io/part-of'] == optional.of('interlock'))
+      request.resource.resource == 'configmaps' && variables.versions.all(o,
+        !('interlock.dev/allowed-signers' in o.metadata.?labels.orValue({}))
+        && (o.metadata.?labels.orValue({}).exists(k, k.startsWith('interlock.dev/'))
+          || o.metadata.?labels[?'app.kubernetes.io/part-of'] == optional.of('interlock')
+          || o.metadata.?ownerReferences.orValue([]).exists(r, r.kind == 'AgentConfig' && r.apiVersion.startsWith('interlock.dev/'))))
     message: Interlock may write only its own objects in its namespace
     messageExpression: |-
       'Interlock may not write ' + request.resource.resource + ' in its own namespace ' + request.namespace
@@ -288,4 +291,46 @@ metadata:
     app.kubernetes.io/part-of: interlock
 spec:
   policyName: interlock-ending
+  validationActions: [Deny]
+---
+# RBAC cannot limit a permission to dry runs. The account with which the controller plans a Helm release stores nothing, and neither
+# does the probe of its webhook.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: interlock-planning
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups: ["*"]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: ["*"]
+      scope: Namespaced
+  matchConditions:
+  - name: the-planning-account-or-the-probe
+    expression: |-
+      request.userInfo.username == 'system:serviceaccount:interlock-system:interlock-planning'
+      || (request.?name.orValue('') == 'interlock-webhook-probe' && request.userInfo.username.startsWith('system:serviceaccount:interlock-system:'))
+  validations:
+  - expression: request.?dryRun.orValue(false)
+    message: Interlock may send this request only as a dry run
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: interlock-planning
+  labels:
+    app.kubernetes.io/name: interlock
+    app.kubernetes.io/part-of: interlock
+spec:
+  policyName: interlock-planning
   validationActions: [Deny]

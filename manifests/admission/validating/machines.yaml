@@ -1,7 +1,7 @@
 # The controller may change and delete only the NodePools that it created, and delete only their NodeClaims. Deleting a NodePool
 # deletes its NodeClaims, and the labels of a NodeClaim come from its NodePool, so both kinds need the rule.
 # With the verb govern on another NodePool, it may also set the limits of that one and delete its NodeClaims.
-# Of a managed node group, it may change only the size.
+# Of a managed node group, which includes those of Cluster API, it may change only the size.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -25,6 +25,11 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE, UPDATE, DELETE]
       resources: [nodegroups, containernodepools, managedclustersagentpools]
+      scope: "*"
+    - apiGroups: [cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: [machinedeployments, machinepools]
       scope: "*"
   matchConditions:
   - name: the-controller
@@ -95,6 +100,10 @@ spec:
         [dyn('the annotation '), dyn(variables.before), dyn(variables.after)],
         [dyn('the label '), dyn(oldObject.metadata.?labels.orValue({})), dyn(object.metadata.?labels.orValue({}))]
       ].map(maps, (maps[2].filter(k, !(maps[2][?k] == maps[1][?k])) + maps[1].filter(k, !(k in maps[2]))).map(k, maps[0] + k))
+  - name: clusterAPISize
+    expression: |-
+      ['spec.replicas', 'the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size',
+        'the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size']
   - name: allowed
     expression: |-
       ['the annotation kubectl.kubernetes.io/last-applied-configuration', 'spec.' + variables.inner]
@@ -102,6 +111,8 @@ spec:
       + (variables.isGroup ? ['the annotation interlock.dev/pool-uid'] : variables.marks.map(k, 'the annotation ' + k))
       + {
         'nodepools': ['spec.limits'],
+        'machinedeployments': variables.clusterAPISize,
+        'machinepools': variables.clusterAPISize,
         'nodegroups': ['spec.scalingConfig.desiredSize', 'spec.scalingConfig.minSize', 'spec.scalingConfig.maxSize',
           'the annotation eks.services.k8s.aws/desired-size-managed-by'],
         'containernodepools': ['spec.nodeCount', 'spec.autoscaling.minNodeCount', 'spec.autoscaling.maxNodeCount',

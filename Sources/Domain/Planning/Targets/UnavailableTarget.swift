@@ -17,7 +17,7 @@ package struct UnavailableTarget: Error, Sendable, Hashable, CustomStringConvert
     package static func missingRight(to target: ChangeTarget, _ status: Status) -> String {
         """
         the controller is not allowed to change \(target.title); grant the permission in a ClusterRole with the label \
-        \(InterlockKey.aggregateToController): "true" (\(status.message))
+        \(InterlockKey.aggregateToController): "true", or with a RoleBinding in this namespace (\(status.message))
         """
     }
 }

@@ -23,13 +23,15 @@ package struct AgentOnboarding: Sendable {
     package var usesHelm: Bool = false
     package var trains: Bool = false
     package var cordons: Bool = false
+    /// Whether the agent writes all objects itself, so that the controller applies no task to them.
+    package var isDirectOnly: Bool = false
     package var maxGPUs: Int?
 
     package init(name: String, namespace: String) { self.init(name: name, namespaces: [namespace]) }
 
     package init(name: String, namespaces: [String]) { (self.name, self.namespaces) = (name, namespaces) }
 
-    private var isShared: Bool { namespaces.count != 1 || !selector.isEmpty }
+    package var isShared: Bool { namespaces.count != 1 || !selector.isEmpty }
 
     /// Where the AgentConfig is.
     package var home: String { isShared ? controllerNamespace : namespaces[0] }
@@ -98,7 +100,7 @@ package struct AgentOnboarding: Sendable {
     }
 
     /// - Parameter namespace: nil for the whole cluster.
-    private func binding(_ purpose: String, to role: String, in namespace: String?, also other: String? = nil) -> String
+    private func binding(_ purpose: String, to role: String, in namespace: String?, for subjects: [String]? = nil) -> String
     {
         """
         apiVersion: rbac.authorization.k8s.io/v1
@@ -106,7 +108,7 @@ package struct AgentOnboarding: Sendable {
         metadata: \(identity(purpose, in: namespace))
         roleRef: {apiGroup: rbac.authorization.k8s.io, kind: \(role)}
         subjects:
-        - \(subject)\(other.map { "\n- \($0)" } ?? "")
+        - \((subjects ?? [subject]).joined(separator: "\n- "))
         """
     }
 
@@ -122,14 +124,33 @@ package struct AgentOnboarding: Sendable {
     }
 
     /// A role, and its binding in each namespace of the agent.
-    private func grant(_ purpose: String, _ comment: String, also other: String? = nil, rules: String) -> [String] {
+    private func grant(_ purpose: String, _ comment: String, to subjects: [String]? = nil, rules: String) -> [String] {
         let reference: String =
             isShared ? "ClusterRole, name: agent-\(fullName)-\(purpose)" : "Role, name: agent-\(name)-\(purpose)"
         return [role(purpose, comment, in: isShared ? nil : home, rules: rules)]
-            + namespaces.map { binding(purpose, to: reference, in: $0, also: other) }
+            + namespaces.map { binding(purpose, to: reference, in: $0, for: subjects) }
     }
 
-    private var controller: String { "{kind: ServiceAccount, name: interlock, namespace: \"\(controllerNamespace)\"}" }
+    /// A role for objects that the agent writes, and what the controller needs for them.
+    private func open(_ purpose: String, _ comment: String, rules: String) -> [String] {
+        guard isDirectOnly else {
+            let reason: String = "The controller needs the same permissions to plan and apply tasks."
+            return grant(purpose, "\(comment) \(reason)", to: [subject, controller], rules: rules)
+        }
+        let planning: String = " The account interlock-planning can send only dry runs, to plan a Helm command."
+        return grant(
+            purpose, comment + (usesHelm ? planning : ""),
+            to: [subject] + (usesHelm ? [systemAccount("interlock-planning")] : []), rules: rules)
+            + grant(
+                "\(purpose)-read", "The controller only reads them. It has its own role to end leases and grants.",
+                to: [controller], rules: rules.replacing(/verbs: \[.*\]/, with: "verbs: [get, list, watch]"))
+    }
+
+    private var controller: String { systemAccount("interlock") }
+
+    private func systemAccount(_ name: String) -> String {
+        "{kind: ServiceAccount, name: \(name), namespace: \"\(controllerNamespace)\"}"
+    }
 
     private static let verbs: String = "verbs: [get, list, watch, create, update, patch, delete]"
 
@@ -145,10 +166,8 @@ package struct AgentOnboarding: Sendable {
             + reading[0]
         let verbs: String = Self.verbs
         return reading + [binding("policies", to: "ClusterRole, name: interlock-reader", in: nil)]
-            + grant(
-                "workloads",
-                "Objects that the agent can write if the policy allows it. The controller needs the same permissions to plan and apply tasks.",
-                also: controller,
+            + open(
+                "workloads", "Objects that the agent can write if the policy allows it.",
                 rules: """
                     - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], \(verbs)}
                     - {apiGroups: [batch], resources: [jobs, cronjobs], \(verbs)}
@@ -187,14 +206,14 @@ package struct AgentOnboarding: Sendable {
             + grant(
                 "releases",
                 "The controller reads the previous release and these objects, to plan a Helm command as a whole. It can create no Secret but a revision that a refused command has pruned.",
-                also: controller,
+                to: [subject, controller],
                 rules: """
                     - {apiGroups: [""], resources: [secrets], verbs: [get, create]}
                     - {apiGroups: [""], resources: [serviceaccounts], verbs: [get]}
                     - {apiGroups: [rbac.authorization.k8s.io], resources: [roles, rolebindings], verbs: [get]}
                     """)
-            + grant(
-                "charts", "The volumes of charts.", also: controller,
+            + open(
+                "charts", "The volumes of charts.",
                 rules: """
                     - {apiGroups: [""], resources: [persistentvolumeclaims], \(Self.verbs)}
                     """)
@@ -207,8 +226,8 @@ package struct AgentOnboarding: Sendable {
             Self.trainingKinds.map { "- {apiGroups: [\($0.group)], resources: [\($0.usualPlural)], \(verbs)}\n" }
                 .joined()
         }
-        return grant(
-            "training", "The workloads of training operators, and new volumes for checkpoints.", also: controller,
+        return open(
+            "training", "The workloads of training operators, and new volumes for checkpoints.",
             rules: rules(Self.verbs)
                 + "- {apiGroups: [\"\"], resources: [persistentvolumeclaims], verbs: [get, list, watch, create, patch]}"
         )

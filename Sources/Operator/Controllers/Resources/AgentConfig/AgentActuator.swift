@@ -140,7 +140,11 @@ struct AgentActuator: Actuator {
 
     private func ensure(_ wanted: ProvidedObject) async throws -> OwnedObjects.Effect {
         if isInPlace(wanted) { return .none }
-        return try await OwnedObjects(client: context.client(of: self)).ensure(wanted).effect
+        return try await write { try await OwnedObjects(client: $0).ensure(wanted).effect }
+    }
+
+    private func write<Value>(_ send: (any ClusterClient) async throws -> Value) async throws -> Value {
+        try await context.account(.delivery).ifNeeded { try await send(context.client(of: self)) }
     }
 
     /// Disables the agent before its next revision exists, so that it stops even if that revision cannot be written.
@@ -150,7 +154,7 @@ struct AgentActuator: Actuator {
         else { return }
         let patch = OwnedObjects.conditional(["data": ["enabled": "false"]], on: existing)
         do {
-            _ = try await context.client(of: self).merge(pointer.reference, patch, into: .object)
+            _ = try await write { try await $0.merge(pointer.reference, patch, into: .object) }
         } catch let status as Status where status.hasCode(.conflict) {
             throw ControllerError.outdatedRead("\(pointer.reference.kind.kind) \(pointer.reference.key)")
         }
@@ -197,9 +201,8 @@ struct AgentActuator: Actuator {
         let oldest = revisions.sorted { ($0.created, Int($0.version) ?? 0) < ($1.created, Int($1.version) ?? 0) }
             .prefix(excess)
         for revision in oldest {
-            try await context.client(of: self).delete(
-                ResourceReference(kind: .configMap, key: revision.key), uid: revision.uid,
-                resourceVersion: revision.version)
+            let reference = ResourceReference(kind: .configMap, key: revision.key)
+            try await write { try await $0.delete(reference, uid: revision.uid, resourceVersion: revision.version) }
         }
     }
 }

@@ -38,7 +38,7 @@ actor LeaseReader {
     /// Nil if it is gone.
     nonisolated func workload(of lease: WorkloadLease) async throws -> JSONValue? {
         guard let reference = try await reference(to: lease) else { return nil }
-        return try await context.withRightToEnd { try await context.client.get(reference) }
+        return try await context.account(.ending).ifNeeded { try await context.client.get(reference) }
     }
 
     func queuedWorkloadKind() async throws -> ResourceKind? {

@@ -28,7 +28,7 @@ struct WorkloadEnder: Sendable {
         var step = LeaseStep(lease, reading, term: term, at: context.now())
         guard step.writes.isEmpty || context.cluster.workloadLeases.contains(stored) else { return nil }
         for write in step.writes {
-            do { try await context.withRightToEnd { try await send(write) } } catch {
+            do { try await context.account(.ending).ifNeeded { try await send(write) } } catch {
                 try Task.checkCancellation()
                 let status: Status? = error as? Status
                 if status?.hasCode(.notFound) == true { continue }

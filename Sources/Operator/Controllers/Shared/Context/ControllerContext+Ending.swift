@@ -1,30 +1,14 @@
 import Gate
-import KubeClient
 import KubeCore
 
 extension ControllerContext {
-    /// Sends a request that an end needs. If the controller's own roles do not allow it, as after the removal of an agent, it
-    /// is sent again as the account `interlock-ending`, which can only stop workloads. See
-    /// `docs/contributing/decisions/0046`.
-    func withRightToEnd<Value>(_ send: () async throws -> Value) async throws -> Value {
-        do { return try await send() } catch let status as Status where status.isMissingRight {
-            do { return try await Impersonation.$current.withValue(endingAccount) { try await send() } } catch let other
-                as Status where other.isMissingRight
-            {
-                throw status
-            }
-        }
-    }
-
-    /// Whether such a request would be authorized.
+    /// Whether a request that an end needs would be authorized, for the controller or for `interlock-ending`.
     func mayEnd(by verb: String, _ kind: ResourceKind, in namespace: String) async throws -> Bool {
         if try await client.may(verb, kind, in: namespace) { return true }
         // The admission policy of that account closes these namespaces.
         guard !namespace.hasPrefix("kube-"), namespace != cluster.signerFilesNow.namespace else { return false }
         do {
-            return try await Impersonation.$current.withValue(endingAccount) {
-                try await client.may(verb, kind, in: namespace)
-            }
+            return try await account(.ending).sending { try await client.may(verb, kind, in: namespace) }
         } catch let status as Status where status.isMissingRight {
             return false
         }
@@ -38,9 +22,5 @@ extension ControllerContext {
             }
         }
         return nil
-    }
-
-    private var endingAccount: Impersonation {
-        Impersonation(user: "system:serviceaccount:\(cluster.signerFilesNow.namespace):interlock-ending")
     }
 }

@@ -60,3 +60,9 @@ struct ControllerContext: Sendable {
     /// Replaces the client, for one term of a leader.
     mutating func use(_ client: any ClusterClient) { access = client }
 }
+
+extension ControllerContext {
+    func account(_ name: ConfinedAccount.Name) -> ConfinedAccount {
+        ConfinedAccount(name: name, namespace: cluster.signerFilesNow.namespace)
+    }
+}

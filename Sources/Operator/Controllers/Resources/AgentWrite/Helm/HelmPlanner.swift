@@ -16,14 +16,17 @@ struct HelmPlanner: Sendable {
     private static let longestSearch: Int = 20
 
     let client: ReadingClient
+    /// For the dry runs.
+    let account: ConfinedAccount
     let policies: PolicySet
     let namespace: String
 
     /// By API version and kind. Discovery is asked once for each.
     private var kinds: [[String]: ResourceKind] = [:]
 
-    init(client: ReadingClient, policies: PolicySet, namespace: String) {
-        (self.client, self.policies, self.namespace) = (client, policies, namespace)
+    init(_ context: ControllerContext, namespace: String) {
+        (client, account) = (context.client, context.account(.planning))
+        (policies, self.namespace) = (context.cluster.policySetNow, namespace)
     }
 
     /// Without those that change nothing.
@@ -89,10 +92,15 @@ struct HelmPlanner: Sendable {
         // Under its own name, the dry run would be an update of the earlier hook.
         let key = ObjectKey(
             namespace: reference.key.namespace, name: ObjectName.derived(from: reference.key.name, suffix: "dry-run"))
-        let result: JSONValue = try await client.dryRun(
+        let result: JSONValue = try await dryRun(
             ResourceReference(kind: reference.kind, key: key),
-            manifest.merging(patch: ["metadata": ["name": .string(key.name)]]), as: "helm", isForced: true)
+            manifest.merging(patch: ["metadata": ["name": .string(key.name)]]))
         return ObjectWrite(from: nil, to: result.merging(patch: ["metadata": ["name": .string(reference.key.name)]]))
+    }
+
+    /// As Helm's own manager, so that the API server removes the fields that Helm 4 no longer applies.
+    private func dryRun(_ reference: ResourceReference, _ manifest: JSONValue) async throws -> JSONValue {
+        try await account.ifNeeded { try await client.dryRun(reference, manifest, as: "helm", isForced: true) }
     }
 
     private enum Place {
@@ -136,13 +144,12 @@ struct HelmPlanner: Sendable {
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):
-            // As Helm's own manager, so that the API server removes the fields that Helm 4 no longer applies.
             let result: JSONValue = try await ManifestPrediction.result(
                 of: manifest, after: live == nil ? nil : earlier
             ) {
-                try await client.dryRun(reference, $0, as: "helm", isForced: true)
-            } replace: {
-                try await client.dryRun(replacing: reference, with: $0)
+                try await dryRun(reference, $0)
+            } replace: { object in
+                try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
             }
             return ObjectWrite(from: live, to: result)
         }

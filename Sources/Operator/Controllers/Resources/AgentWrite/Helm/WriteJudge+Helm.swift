@@ -72,8 +72,7 @@ extension WriteJudge {
     }
 
     private func planInTurn(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
-        let planner = HelmPlanner(
-            client: context.client, policies: context.cluster.policySetNow, namespace: record.namespace)
+        let planner = HelmPlanner(context, namespace: record.namespace)
         let writes: [ObjectWrite]
         do {
             writes = try await planner.writes(

@@ -74,6 +74,10 @@ struct OnboardCommand: AsyncParsableCommand {
     @Flag(help: "Allow the agent to cordon nodes.")
     var cordon: Bool = false
 
+    @Flag(
+        help: "Give the controller no write access to the agent's objects. Direct writes and grants work, but tasks cannot change them.")
+    var directOnly: Bool = false
+
     func validate() throws {
         if namespace.isEmpty, selector.isEmpty { throw ValidationError("specify --namespace or --selector") }
         if selector.contains(where: { $0.key.hasSuffix("!") || $0.value.contains(/[=,]/) }) {
@@ -102,7 +106,7 @@ struct OnboardCommand: AsyncParsableCommand {
         let labels = Dictionary(selector.map { ($0.key, $0.value) }) { _, last in last }
         var agent = AgentOnboarding(name: name, namespaces: try await namespaces(labelled: labels))
         agent.selector = labels
-        (agent.allowsNothing, agent.trains) = (allowNothing, training)
+        (agent.allowsNothing, agent.trains, agent.isDirectOnly) = (allowNothing, training, directOnly)
         (agent.user, agent.accountNamespace, agent.controllerNamespace) = (user, accountNamespace, controllerNamespace)
         (agent.enforces, agent.usesHelm, agent.cordons, agent.maxGPUs) = (enforce, helm, cordon, maxGPUs)
         print(try agent.manifests(), terminator: "")
@@ -110,7 +114,7 @@ struct OnboardCommand: AsyncParsableCommand {
             Terminal.writeError(
                 "Writes in a namespace of --namespace are denied until it has the labels of --selector.")
         }
-        if agent.namespaces.count > 1 || !selector.isEmpty {
+        if agent.isShared {
             Terminal.writeError(
                 "This shared AgentConfig replaces any that its user has in a single namespace, so include those namespaces."
             )
