@@ -125,6 +125,19 @@ struct TurnoverTests {
         #expect(try Live("StatefulSet", pods: ["bad", "old"]).decide(["replicas": 1]) == .requireApproval)
     }
 
+    @Test(
+        "a second template during a DaemonSet's surge waits unless the ready pod is the oldest on its node",
+        arguments: [(9, Decision.requireApproval), (10, .requireApproval), (11, .allow)])
+    func duplicateDaemon(second: Int64, expected: Decision) throws {
+        var live = try Live(
+            "DaemonSet", pods: ["old", "bad"], ["updateStrategy": ["rollingUpdate": ["maxSurge": 1, "maxUnavailable": 0]]])
+        for (index, created) in [10, second].enumerated() {
+            live.world.neighbors?[index]["metadata"]?["creationTimestamp"] = Timestamp(seconds: created).json
+            live.world.neighbors?[index]["spec"] = ["nodeName": "a"]
+        }
+        #expect(live.decide(new) == expected)
+    }
+
     @Test("a new template counts together with a concurrent autoscaler or deletion, in either order")
     func concurrent() throws {
         let live = try Live("StatefulSet", pods: ["old", "old"])

@@ -8,6 +8,8 @@ struct LivePods {
     private let change: TargetChange
     /// The revisions that have the workload's template, before and after the change.
     private let current: (before: Set<String>, after: Set<String>)
+    /// The ready pods of a DaemonSet that its controller may delete as duplicates.
+    private var duplicates: Int = 0
 
     /// For a workload whose status is all that is known, or needs to be: so many ready pods of its present template.
     init(ready count: Int, of change: TargetChange) {
@@ -26,6 +28,12 @@ struct LivePods {
         let before: Set<String> =
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
+        guard change.kind == .daemonSet else { return }
+        let outdated: [PodView] = found.filter { $0.isActive && !current.after.contains($0.revision ?? "") }
+        let strategy = RolloutStrategy(of: .daemonSet, change.before, replicas: replicas)
+        let isSurgeDue: Bool =
+            change.changesTemplate && strategy.surge > 0 && !pods.contains { before.contains($0.revision) }
+        duplicates = outdated.count { $0.isReady && $0.mayLoseNode(among: outdated, isSurgeDue: isSurgeDue) }
     }
 
     var ready: Int { pods.count(where: \.isReady) }
@@ -44,7 +52,7 @@ struct LivePods {
 
     func turnover(withChangeAt size: Int) -> PodTurnover {
         let result: PodTurnover = turnover(to: change.after, size, current: current.after)
-        return change.kind == .daemonSet ? result.leaving(atMost: daemonsThatStay, of: pods) : result
+        return change.kind == .daemonSet ? result.leaving(atMost: min(daemonsThatStay, ready - duplicates), of: pods) : result
     }
 
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
@@ -74,6 +82,20 @@ struct LivePods {
         }
         let isKnown: Bool = change.state.isStatusCurrent && seconds <= change.before?["minReadySeconds"].podCount ?? 0
         return isKnown ? change.state.status?["numberAvailable"].podCount ?? 0 : 0
+    }
+}
+
+extension PodView {
+    /// Of the outdated pods on a node, a DaemonSet keeps the oldest, ready or not. Within one second, the name decides.
+    ///
+    /// - Parameter isSurgeDue: whether an earlier rollout can add a pod at any moment.
+    fileprivate func mayLoseNode(among outdated: [PodView], isSurgeDue: Bool) -> Bool {
+        guard let createdAt else { return false }
+        // Only a later readiness proves that the second of its creation is over.
+        if isSurgeDue, readinessChangedAt == createdAt { return true }
+        return outdated.contains {
+            !$0.isReady && [nil, spec["nodeName"]].contains($0.spec["nodeName"]) && $0.createdAt ?? createdAt <= createdAt
+        }
     }
 }
 

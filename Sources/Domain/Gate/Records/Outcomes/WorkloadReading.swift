@@ -94,7 +94,7 @@ package struct WorkloadReading: Sendable {
     /// Whether a Deployment that is unavailable now became so after this time.
     private func wasAvailable(at time: Timestamp) -> Bool {
         let condition: JSONValue? = status?["conditions"]?.arrayValue?.first { $0["type"] == "Available" }
-        let change: Timestamp? = condition?["lastTransitionTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        let change: Timestamp? = PodView.time(condition?["lastTransitionTime"])
         return condition?["status"] == "False" && change.map { $0 >= time } == true
             && PodView(object).createdAt ?? time < time
     }
@@ -110,7 +110,7 @@ package struct WorkloadReading: Sendable {
     package mutating func note(configMap: JSONValue?, named name: String) {
         guard let configMap else { return missingConfigMaps.append(name) }
         let times: [Timestamp] = (configMap[path: "metadata", "managedFields"]?.arrayValue ?? []).compactMap {
-            $0["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
+            PodView.time($0["time"])
         }
         // A ConfigMap is usually created together with its workload.
         configMapChanges[name] = times.max().flatMap {

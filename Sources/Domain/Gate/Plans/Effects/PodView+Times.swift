@@ -41,7 +41,7 @@ extension PodView {
         }
     }
 
-    private static func time(_ value: JSONValue?) -> Timestamp? {
+    static func time(_ value: JSONValue?) -> Timestamp? {
         value?.stringValue.flatMap(Timestamp.init(parsing:))
     }
 }
