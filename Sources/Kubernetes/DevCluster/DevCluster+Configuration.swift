@@ -26,6 +26,8 @@ extension DevCluster {
         public var clock: @Sendable () -> Timestamp
         /// False only for tests in the same process. kubectl sends no token without TLS.
         package var usesTLS: Bool = true
+        /// Whether each namespace gets the ConfigMap `kube-root-ca.crt`, as it does from kube-controller-manager.
+        package var publishesRootCA: Bool = false
 
         public init(
             dataDirectory: String? = nil, port: Int = 0, accounts: [Account] = Account.standard,

@@ -63,6 +63,7 @@ public final class DevCluster: Sendable {
         let (store, log) = try openStore(home)
         let clock = configuration.clock
         var state = original?.copy() ?? ClusterState(store: store, log: log, now: clock())
+        if configuration.publishesRootCA { NamespaceController.publish(rootCA: identity.authority.caPEM, in: &state) }
         state.makeStandardNamespaces()
         let authenticator = Authenticator(accounts: configuration.accounts, tokens: identity.tokens)
         let api = APIServer(

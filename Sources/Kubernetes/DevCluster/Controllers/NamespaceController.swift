@@ -1,34 +1,46 @@
 import JSON
 import KubeCore
 
-/// Creates the service account of each namespace, and deletes the objects of namespaces that are being deleted.
+/// Creates the standard objects of each namespace, and deletes the objects of namespaces that are being deleted.
 enum NamespaceController {
-    private static let serviceAccounts = CollectionID("", "serviceaccounts")
-
     static func observe(_ event: StoreEvent, in state: inout ClusterState) {
         guard event.collection == NamespaceRules.collection else {
             if event.change == .deleted, !event.key.namespace.isEmpty { finish(event.key.namespace, in: &state) }
             return
         }
         guard let namespace = event.new else { return }
-        if event.change == .added { addServiceAccount(to: event.key.name, in: &state) }
+        if event.change == .added {
+            add(["kind": "ServiceAccount"], to: "serviceaccounts", ObjectKey(namespace: event.key.name, name: "default"), in: &state)
+            addRootCA(to: event.key.name, in: &state)
+        }
         if namespace.isBeingDeleted, event.old?.isBeingDeleted != true {
             empty(event.key.name, in: &state)
         }
         if namespace.isBeingDeleted { finish(event.key.name, in: &state) }
     }
 
-    private static func addServiceAccount(to namespace: String, in state: inout ClusterState) {
-        let key = ObjectKey(namespace: namespace, name: "default")
-        guard state.store.object(serviceAccounts, key) == nil else { return }
-        state.put(
-            [
-                "kind": "ServiceAccount", "apiVersion": "v1",
-                "metadata": [
-                    "name": "default", "namespace": .string(namespace), "uid": .string(Randomness.uid()),
-                    "creationTimestamp": .string(state.now.description),
-                ],
-            ], in: serviceAccounts, at: key)
+    /// Also to the namespaces of a data directory that had none.
+    static func publish(rootCA: String, in state: inout ClusterState) {
+        state.rootCA = rootCA
+        for namespace in state.store.objects(NamespaceRules.collection) where !namespace.isBeingDeleted {
+            addRootCA(to: namespace.key.name, in: &state)
+        }
+    }
+
+    private static func addRootCA(to namespace: String, in state: inout ClusterState) {
+        guard let certificate = state.rootCA else { return }
+        let key = ObjectKey(namespace: namespace, name: "kube-root-ca.crt")
+        add(["kind": "ConfigMap", "data": ["ca.crt": .string(certificate)]], to: "configmaps", key, in: &state)
+    }
+
+    private static func add(_ content: JSONValue, to plural: String, _ key: ObjectKey, in state: inout ClusterState) {
+        let collection = CollectionID("", plural)
+        guard state.store.object(collection, key) == nil else { return }
+        let metadata: JSONValue = [
+            "name": .string(key.name), "namespace": .string(key.namespace), "uid": .string(Randomness.uid()),
+            "creationTimestamp": .string(state.now.description),
+        ]
+        state.put(content.merging(patch: ["apiVersion": "v1", "metadata": metadata]), in: collection, at: key)
     }
 
     private static func empty(_ namespace: String, in state: inout ClusterState) {

@@ -10,6 +10,8 @@ struct ClusterState: Sendable {
     var owners = OwnerIndex()
     var policies = PolicyCatalog()
     var log: StoreLog?
+    /// The certificate that each namespace gets; nil for none.
+    var rootCA: String?
     /// Changes that the controllers have not processed yet.
     private var unsettled: Deque<StoreEvent> = []
     private(set) var now: Timestamp

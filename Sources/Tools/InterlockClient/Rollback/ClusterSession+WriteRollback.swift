@@ -21,12 +21,9 @@ extension ClusterSession {
             steps[index].kind = kinds[write.kind]
             try await plan(&steps[index], holder: holders[namespace] ?? nil)
         }
-        var lists: [[String]: [JSONValue]?] = [:]
+        var lists = ReadableLists(client: client)
         for namespace in steps.filter(\.changesObject).map(\.namespace).withoutRepetition {
-            let objections: [String: String] = try await traffic(in: namespace, after: steps).objections
-            for index in steps.indices where steps[index].changesObject && steps[index].namespace == namespace {
-                steps[index].obstacle = objections[steps[index].version.uid ?? ""]
-            }
+            try await checkTraffic(in: namespace, after: &steps, &lists)
         }
         // Workloads first, because one that cannot be restored keeps needing its ConfigMaps.
         let usable: (Int) -> Bool = { [steps] in RollbackNeighbors.canBeUsed(steps[$0].writes[0].kind) }
@@ -36,29 +33,37 @@ extension ClusterSession {
         return steps
     }
 
-    /// A kind that the user may not list adds no objection.
-    private func traffic(in namespace: String, after steps: [WriteRollback]) async throws -> RollbackTraffic {
+    /// A kind that the user may not list adds a note. An objection would keep a user with narrow roles from any rollback.
+    private func checkTraffic(in namespace: String, after steps: inout [WriteRollback], _ lists: inout ReadableLists)
+        async throws
+    {
+        var unread: [TargetKind] = []
         func fates(_ kinds: [TargetKind]) async throws -> [RollbackTraffic.Fate] {
             var objects: [JSONValue] = []
-            for kind in kinds { objects += try await readableObjects(of: kind, in: namespace) ?? [] }
+            for kind in kinds {
+                if let found = try await lists.objects(of: kind, in: namespace) { objects += found } else { unread.append(kind) }
+            }
             return objects.map { ($0, steps.result(for: $0)) }
         }
-        return RollbackTraffic(
-            workloads: try await fates(WorkloadReading.kinds),
-            services: try await fates([TargetKind(group: "", name: "Service")]),
-            ingresses: try await fates([TargetKind(group: "networking.k8s.io", name: "Ingress")]))
+        let service = TargetKind(group: "", name: "Service")
+        let objections: [String: String] = RollbackTraffic(
+            workloads: try await fates(WorkloadReading.kinds), services: try await fates([service]),
+            ingresses: try await fates([TargetKind(group: "networking.k8s.io", name: "Ingress")])
+        ).objections
+        for index in steps.indices where steps[index].changesObject && steps[index].namespace == namespace {
+            steps[index].obstacle = objections[steps[index].version.uid ?? ""]
+            if (WorkloadReading.kinds + [service]).contains(steps[index].writes[0].kind) { steps[index].unreadKinds = unread }
+        }
     }
 
     /// The step with what it means for other objects, and with the objection of the API server, if there is one.
     private func withNeighbors(
-        _ planned: WriteRollback, among steps: [WriteRollback], _ lists: inout [[String]: [JSONValue]?]
+        _ planned: WriteRollback, among steps: [WriteRollback], _ lists: inout ReadableLists
     ) async throws -> WriteRollback {
         var step: WriteRollback = planned
         let write: RecordedWrite = step.writes[0]
         func list(_ kind: TargetKind) async throws -> [JSONValue]? {
-            let key: [String] = [step.namespace, kind.rawValue]
-            if lists[key] == nil { lists[key] = .some(try await readableObjects(of: kind, in: step.namespace)) }
-            return lists[key] ?? nil
+            try await lists.objects(of: kind, in: planned.namespace)
         }
         let removesKeys: Bool = write.kind == .configMap && RollbackNeighbors.removesKeys(step.reversal)
         if removesKeys || (step.deletesObject && RollbackNeighbors.canBeUsed(write.kind)) {
@@ -98,15 +103,6 @@ extension ClusterSession {
             }
         }
         return step
-    }
-
-    /// Nil if the user may not list them.
-    private func readableObjects(of kind: TargetKind, in namespace: String) async throws -> [JSONValue]? {
-        let resource = ResourceKind(group: kind.group, version: "v1", kind: kind.name, plural: kind.usualPlural)
-        do throws(APIError) { return try await client.listAll(resource, namespace: namespace).objects } catch {
-            guard error.isForbidden || error.isNotFound else { throw error }
-            return error.isForbidden ? nil : []
-        }
     }
 
     /// Writes one step as the user. It fails if the step would no longer write what it showed.
@@ -200,6 +196,25 @@ extension ClusterSession {
             guard error.isNotFound || error.isForbidden else { throw error }
             return nil
         }
+    }
+}
+
+/// Lists each kind of a namespace once.
+private struct ReadableLists {
+    let client: APIClient
+    var known: [[String]: [JSONValue]?] = [:]
+
+    /// Nil if the user may not list them.
+    mutating func objects(of kind: TargetKind, in namespace: String) async throws -> [JSONValue]? {
+        let key: [String] = [namespace, kind.rawValue]
+        if let objects = known[key] { return objects }
+        var objects: [JSONValue]?
+        do throws(APIError) { objects = try await client.listAll(kind.inVersion1, namespace: namespace).objects } catch {
+            guard error.isForbidden || error.isNotFound else { throw error }
+            if error.isNotFound { objects = [] }
+        }
+        known[key] = .some(objects)
+        return objects
     }
 }
 

@@ -28,6 +28,8 @@ package struct WriteRollback: Sendable {
     var stuckPods: [PodView] = []
     /// Whether the user may not list the pods.
     var hasUnknownPods: Bool = false
+    /// The kinds that decide where traffic flows, and that the user may not list.
+    var unreadKinds: [TargetKind] = []
 
     package var title: String { "\(writes[0].title) in \(namespace)" }
     package var changesObject: Bool { action != .none }
@@ -69,6 +71,10 @@ package struct WriteRollback: Sendable {
         }
         if changesTemplate, reversal.after?[path: "spec", "strategy", "type"] == "Recreate" {
             notes.append("Its strategy is Recreate, so all its pods stop before their replacements start.")
+        }
+        if !unreadKinds.isEmpty {
+            let kinds: String = unreadKinds.map(\.usualPlural).inWords
+            notes.append("You cannot list \(kinds), so it is unknown whether this cuts off traffic.")
         }
         if hasUnknownPods { notes.append("You cannot list pods. Those that are not ready may need to be deleted.") }
         if writes[0].kind == .configMap, !deletesObject {

@@ -36,9 +36,9 @@ final class CompanyStage: Sendable {
         try FileManager.default.createDirectory(atPath: journal.path, withIntermediateDirectories: false)
         // Watches resume after a jump of days.
         let lasting = Duration.seconds(400 * 86_400)
-        cluster = DevCluster(
-            configuration: .init(
-                port: port, accounts: script.accounts, historyAge: lasting, requestLogLimit: 0, clock: { time.now }))
+        var serving = DevCluster.Configuration(port: port, accounts: script.accounts, historyAge: lasting, requestLogLimit: 0, clock: { time.now })
+        serving.publishesRootCA = true
+        cluster = DevCluster(configuration: serving)
         _ = try await cluster.start()
         try cluster.writeKubeconfigs(to: folder.path)
         var sessions: [String: ClusterSession] = [:]

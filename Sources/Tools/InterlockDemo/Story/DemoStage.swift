@@ -30,7 +30,9 @@ final class DemoStage {
         self.folder = folder
         try FileManager.default.createDirectory(
             at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-        cluster = DevCluster(configuration: .init(port: port))
+        var serving = DevCluster.Configuration(port: port)
+        serving.publishesRootCA = true
+        cluster = DevCluster(configuration: serving)
         endpoint = try await cluster.start()
         try cluster.writeKubeconfigs(to: folder.path)
         var sessions: [DemoUser: ClusterSession] = [:]

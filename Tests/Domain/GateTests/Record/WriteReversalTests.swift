@@ -271,4 +271,13 @@ struct WriteReversalTests {
         #expect(status.writes.count <= VerdictRecordStatus.maximumWrites && status.writes.last?.operation == "SetImage")
         #expect(status.writesDroppedUntil == Fixture.now + .seconds(10_001 - status.writes.count))
     }
+
+    @Test("without its second key, a record has no hidden value")
+    func withoutHolder() {
+        let (old, new) = (WriteWorld.object("ConfigMap", ["data": ["a": "1"]]), WriteWorld.object("ConfigMap", ["data": ["a": "2"]]))
+        let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new)
+        #expect(write.locked(with: Self.holder).sealed != nil)
+        #expect(write.locked(with: nil).sealed == nil)
+        #expect(write.locked(with: nil).omission?.contains("kube-root-ca.crt") == true)
+    }
 }

@@ -16,6 +16,7 @@ struct GuardedShop: Sendable {
     static let deployments = ResourceKind(group: "apps", version: "v1", kind: "Deployment", plural: "deployments")
     static let policy = ObjectKey(name: "shop-helper")
 
+    let server: DevCluster
     let cluster: TestCluster
     let admin: ClusterSession
     let agent: ClusterSession
@@ -31,13 +32,15 @@ struct GuardedShop: Sendable {
     )
         async throws
     {
-        let server = DevCluster()
+        var serving = DevCluster.Configuration()
+        serving.publishesRootCA = true
+        let server = DevCluster(configuration: serving)
         let endpoint = try await server.start()
         let folder = FileManager.default.temporaryDirectory.appending(path: "writes-\(UUID().uuidString)")
         try server.writeKubeconfigs(to: folder.path)
         let clients = ["admin", "agent-bot"].map { TestCluster.client(of: endpoint, as: $0) }
         let shop = GuardedShop(
-            cluster: TestCluster(admin: .init(clients[0]), patience: .seconds(120)),
+            server: server, cluster: TestCluster(admin: .init(clients[0]), patience: .seconds(120)),
             admin: ClusterSession(client: clients[0], namespace: "shop"),
             agent: ClusterSession(client: clients[1], namespace: "shop"),
             folder: folder, port: try await LocalPort.unused())

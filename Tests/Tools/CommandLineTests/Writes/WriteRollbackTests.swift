@@ -1,3 +1,4 @@
+import DevCluster
 import Gate
 import InterlockAPI
 import InterlockTestKit
@@ -46,7 +47,13 @@ extension DirectWriteTests {
             #expect(try await shop.interlock("halt", "shop-helper", "-m", "stop", "--yes", as: "admin").code == 0)
             let shown = try await shop.interlock(
                 "rollback", "--agent", "helper", "--since", "1h", "--dry-run", as: "admin")
-            #expect(shown.output.contains("hunter2"))
+            #expect(shown.output.contains("hunter2") && !shown.output.contains("You cannot list"))
+            let forbidden = Status(code: 403, reason: "Forbidden", message: "no role")
+            try shop.server.inject(Fault(verb: "list", plural: "services", effect: .answer(forbidden), count: .max))
+            let blind = try await shop.interlock(
+                "rollback", "--agent", "helper", "--since", "1h", "--dry-run", as: "admin")
+            #expect(blind.output.contains("You cannot list services"))
+            try shop.server.removeFaults()
             #expect(try await web(of: shop)[path: "spec", "template"] != before[path: "spec", "template"])
 
             let done = try await shop.interlock("rollback", "--agent", "helper", "--since", "1h", "--yes", as: "admin")

@@ -153,6 +153,11 @@ package struct WorkloadReading: Sendable {
     }
 }
 
+extension TargetKind {
+    /// For a built-in kind with a namespace, whose resource is known without discovery.
+    package var inVersion1: ResourceKind { ResourceKind(group: group, version: "v1", kind: name, plural: usualPlural) }
+}
+
 extension ObservedWorkload {
     var title: String { "\(kind.name) \(name)" }
 }

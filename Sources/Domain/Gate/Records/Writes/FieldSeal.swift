@@ -51,9 +51,15 @@ struct FieldSeal {
 extension RecordedWrite {
     /// The write as a record stores it.
     ///
-    /// - Parameter holder: the ConfigMap `RequestedWrite.keyHolderOfCreations`; nil on a server that has none.
+    /// - Parameter holder: the ConfigMap `RequestedWrite.keyHolderOfCreations`; nil if it is missing or cannot be read. The hidden
+    ///   values are then left out.
     package func locked(with holder: JSONValue?) -> RecordedWrite {
         var write: RecordedWrite = self
+        if sealed != nil, holder == nil {
+            write.sealed = nil
+            write.omission = "the controller could not read the ConfigMap \(RequestedWrite.keyHolderOfCreations)"
+            return write
+        }
         write.sealed = sealed.flatMap { SealedBox.seal(Array($0.utf8), key: Self.key(of: holder)) }.map {
             Base64.encode($0)
         }
@@ -64,7 +70,7 @@ extension RecordedWrite {
     func unlocked(with holder: JSONValue?) -> JSONValue? {
         guard let sealed else { return [:] }
         guard let box = Base64.decode(sealed.utf8),
-            let plain = SealedBox.open(box, key: Self.key(of: holder)) ?? SealedBox.open(box, key: Self.key(of: nil))
+            let plain = SealedBox.open(box, key: Self.key(of: holder))
         else { return nil }
         do { return try JSONValue(parsing: plain) } catch { return nil }
     }

@@ -100,17 +100,13 @@ actor VerdictRecorder {
     private func locking(_ writes: [RecordedWrite], in namespace: String) async throws -> [RecordedWrite] {
         guard writes.contains(where: { $0.sealed != nil }) else { return writes }
         let key = ObjectKey(namespace: namespace, name: RequestedWrite.keyHolderOfCreations)
-        do {
-            let holder: JSONValue? = try await client.get(ResourceReference(kind: .configMap, key: key))
-            return writes.map { $0.locked(with: holder) }
-        } catch let status as Status where status.hasCode(.forbidden) {
-            return writes.map { write in
-                var open: RecordedWrite = write
-                open.sealed = nil
-                if write.sealed != nil { open.omission = "the controller could not read the ConfigMap \(key.name)" }
-                return open
-            }
+        var holder: JSONValue?
+        do { holder = try await client.get(ResourceReference(kind: .configMap, key: key)) } catch let status as Status
+            where status.hasCode(.forbidden)
+        {
+            holder = nil
         }
+        return writes.map { $0.locked(with: holder) }
     }
 
     private func write(_ queued: VerdictQueue.Addition, in namespace: String) async throws -> Int {

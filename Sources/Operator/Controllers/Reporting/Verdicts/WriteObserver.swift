@@ -159,8 +159,7 @@ actor WriteObserver {
     {
         var readings: [WorkloadReading] = []
         for kind in watch.kinds {
-            let resource = ResourceKind(group: kind.group, version: "v1", kind: kind.name, plural: kind.usualPlural)
-            for object in try await context.client.list(resource, in: namespace, labelled: nil) {
+            for object in try await context.client.list(kind.inVersion1, in: namespace, labelled: nil) {
                 var reading = WorkloadReading(kind, object)
                 if watch.needsPods(of: reading, isThorough: isThorough, at: context.now()) {
                     reading.selected = try await context.client.list(.pod, in: namespace, labelled: reading.labelQuery)

@@ -48,7 +48,9 @@ struct DevClusterCommand: AsyncParsableCommand {
             dataDir
             ?? FileManager.default.temporaryDirectory
             .appendingPathComponent("interlock-dev-cluster-\(UUID().uuidString.prefix(8))").path
-        let cluster = DevCluster(configuration: .init(dataDirectory: folder, port: port, isReadyAtStart: false))
+        var serving = DevCluster.Configuration(dataDirectory: folder, port: port, isReadyAtStart: false)
+        serving.publishesRootCA = true
+        let cluster = DevCluster(configuration: serving)
         do {
             let endpoint = try await cluster.start()
             if !bare { try await install(in: folder) }
