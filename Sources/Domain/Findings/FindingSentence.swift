@@ -94,7 +94,7 @@ package struct FindingSentence: Sendable {
             let scope, let needed, let left, let limit, let spent, let committed, let currency, let until, let minimums):
             "the change costs \(needed.text) \(currency) until \(until), but only \(left.text) of the \(limit.text) set by \(bound)\(owner(scope)) remains: \(spent.text) is spent and \(committed.text) is committed\(basis(minimums))"
         case .wholePeriodOverBudget(let scope, let period, let before, let found, let limit, let currency, let minimums):
-            "a full \(period.lowercased()) with the change costs \(found.text) \(currency), which exceeds \(set(limit.text))\(owner(scope)); without the change it costs \(before.text)\(basis(minimums))"
+            "\(fullPeriod(period)) with the change costs \(found.text) \(currency), which exceeds \(set(limit.text))\(owner(scope)); without the change it costs \(before.text)\(basis(minimums))"
 
         case .notCheckable(let target, let cause):
             "\(target ?? "the change") cannot be checked against \(bound): \(cause)"
@@ -228,4 +228,9 @@ package struct FindingSentence: Sendable {
         let end: String = time.map { ", and can scale up to \(size) after \($0)" } ?? ""
         return "; it had \(from) within the last \(window)\(end)"
     }
+}
+
+/// `a full month of 31 days`. A budget tests the longest month, whereas a price per month is for the average one.
+package func fullPeriod(_ period: String) -> String {
+    period.lowercased() == "month" ? "a full month of 31 days" : "a full \(period.lowercased())"
 }

@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import KubeCore
@@ -79,7 +80,7 @@ extension PlanSummary.Budget {
         }
         let left = effect.limit - after
         let rest = left < .zero ? "\((after - effect.limit).text) over budget" : "\(left.roundedDown.text) left"
-        let lasting = effect.lasting.map { ", but a full \(effect.window.lowercased()) costs \($0.text)" } ?? ""
+        let lasting = effect.lasting.map { ", but \(fullPeriod(effect.window)) costs \($0.text)" } ?? ""
         return "\(before.text) → \(after.text) of \(limit), \(rest)\(lasting)\(running(effect, left: left))"
     }
 

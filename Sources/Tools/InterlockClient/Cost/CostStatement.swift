@@ -33,6 +33,8 @@ package struct CostStatement: Hashable {
     package private(set) var totals: [Row] = []
     /// The rows and totals include only the shares of these nodes that pods hold. Only for the whole cluster.
     package private(set) var ungoverned: [UngovernedCost] = []
+    /// What the pods outside of pools cost per hour now, by currency. Empty for a statement by policy.
+    package private(set) var hourlyOfPods: [String: Money] = [:]
     /// The time until which all rows are counted.
     package private(set) var through: Timestamp?
     package private(set) var warnings: [String] = []
@@ -97,6 +99,9 @@ package struct CostStatement: Hashable {
             return row
         }
         totals.append(Self.row(of: ledger, named: name, budget: nil))
+        for pods in ledger.status.running {
+            hourlyOfPods[ledger.spec.currency] = hourlyOfPods[ledger.spec.currency, default: .zero] + pods.hourly
+        }
         if let cost = UngovernedCost(of: ledger) { ungoverned.append(cost) }
         if ledger.status.through != nil, ledger.forecastParts == nil {
             warnings.append("SpendLedger \(ledger.metadata.name) has no forecast by \(grouping.rawValue)")

@@ -79,9 +79,7 @@ extension ClusterSession {
             let options = ListOptions(limit: Self.pageSize, dropsManagedFields: true)
             let page = try await client.list(AgentTask.kind, namespace: "", options: options)
             guard page.continueToken == nil else { return nil }
-            return page.items.count {
-                ListedObject($0, kind: AgentTask.kind).phase == .applying && $0["status"]?["grant"] == nil
-            }
+            return page.items.count { ListedObject($0, kind: AgentTask.kind).isRunning }
         } catch {
             guard ClientError(error).kind == .forbidden else { throw error }
             return nil

@@ -17,6 +17,7 @@ package final class ObjectBrief: Sendable {
     package let shortName: String
     package let address: String
     package let state: String
+    let isRunning: Bool
     /// Whether a freeze, a halt or a limit delays the task.
     package let isHeld: Bool
     package let created: Timestamp?
@@ -38,7 +39,8 @@ package final class ObjectBrief: Sendable {
         key = object.metadata.key
         shortName = object.shortName
         address = object.address
-        state = object.state
+        state = object.shownState
+        isRunning = object.isRunning
         isHeld = object.isHeld
         created = Timestamp(parsing: object.metadata.creationTimestamp ?? "")
         attention = object.attention

@@ -50,12 +50,7 @@ package struct Overview {
             + all.filter { $0.attention != nil && $0.rank == nil }
     }
 
-    package var running: [ObjectBrief] {
-        readable([.task]).filter {
-            TaskPhase(rawValue: $0.state)?.isInProgress == true && $0.attention != .stalled && !$0.isHeld
-                && $0.grant == nil
-        }
-    }
+    package var running: [ObjectBrief] { readable([.task]).filter(\.isRunning) }
 
     /// The tasks whose grant has not ended.
     package var grants: [ObjectBrief] { readable([.task]).filter { $0.grant != nil && $0.grant?.endedAt == nil } }

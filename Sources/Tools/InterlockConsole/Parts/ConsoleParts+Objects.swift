@@ -41,7 +41,8 @@ extension ConsoleParts {
         case Reason.ready, Reason.delivered, Reason.valid, Reason.scheduled: .good
         case Reason.provisioning, Reason.replacing, Reason.draining, Reason.evaluating, Reason.rollingOut: .info
         case Reason.invalid, Reason.refused, Reason.halted, Reason.launchFailed, Reason.providerRefused: .danger
-        default: .wait
+        case GrantStatus.activeState: .info
+        default: GrantStatus.EndReason(rawValue: reason) == nil ? .wait : .plain
         }
     }
 

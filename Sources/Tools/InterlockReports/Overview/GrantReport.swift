@@ -40,7 +40,6 @@ package struct GrantReport {
     }
 
     private func state(of task: AgentTask) -> String {
-        guard let grant = task.status.grant else { return (task.status.phase ?? .planning).rawValue }
-        return grant.endReason?.rawValue ?? "Active"
+        task.status.grant?.state ?? (task.status.phase ?? .planning).rawValue
     }
 }

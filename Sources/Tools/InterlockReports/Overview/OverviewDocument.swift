@@ -42,6 +42,7 @@ package enum OverviewDocument {
         switch overview.costs {
         case .success(let costs):
             document.add("costs", CostDocument.json(costs.whole))
+            document.add("hourlyOfPods", costs.whole.hourlyOfPods.json)
             document.add("leases", overview.leases.json)
             document.add("costsByPolicy", CostDocument.json(costs.budgets))
         case .failure(let error): unreadable["costs"] = .string(error.message)

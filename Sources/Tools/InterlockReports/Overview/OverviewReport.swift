@@ -21,7 +21,7 @@ package struct OverviewReport {
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
         let state = overview.health.flatMap(health) + stuck + regressed + halts + audits
-        return [title, state, waiting + running + grants + leases + rollouts, pools + money + closings].paragraphs
+        return [title, state, waiting + running + grants + leases + rollouts, pools + pods + money + closings].paragraphs
     }
 
     private var place: String {
@@ -147,6 +147,18 @@ package struct OverviewReport {
         if overview.unpricedPools > 0 { parts.append("\(overview.unpricedPools) without a price") }
         let unready = pools.filter { $0.state != ConditionReason.ready && $0.attention == nil }
         return facts.lines("pools", parts.joined(separator: ", ")) + listed(unready, all: "list pools") { $0.state }
+    }
+
+    private var pods: [String] {
+        guard case .success(let costs) = overview.costs else { return [] }
+        let texts: [String] = costs.whole.hourlyOfPods.sorted { $0.key < $1.key }.map { currency, hourly in
+            let own: String = "\(hourly.text) \(currency) per hour outside of pools"
+            // The ledger also has the namespaces whose pools the user cannot read.
+            if overview.isLimited { return own + " in the whole cluster" }
+            let pools: Money? = overview.hourlyCosts.first { $0.currency == currency }?.amount
+            return own + (pools.map { ", \(($0 + hourly).text) with the pools" } ?? "")
+        }
+        return facts.lines("pods", texts)
     }
 
     private var money: [String] {

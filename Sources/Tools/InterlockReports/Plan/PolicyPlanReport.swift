@@ -1,3 +1,4 @@
+import Findings
 import Gate
 import InterlockAPI
 import InterlockClient
@@ -115,7 +116,7 @@ package struct PolicyPlanReport {
         let parts = [
             budget.spent.map { "\($0.text) spent" }, budget.committed.map { "\($0.text) committed" },
             left < .zero ? "\((-left).text) over" : "\(left.roundedDown.text) left",
-            budget.lasting.map { "a full \(budget.window.rawValue.lowercased()) costs \($0.text)" },
+            budget.lasting.map { "\(fullPeriod(budget.window.rawValue)) costs \($0.text)" },
         ]
         let text = printable("\(name) \(limit): " + parts.compactMap(\.self).joined(separator: ", "))
         return budget.isExceeded ? text + "; " + terminal.styled("changes that add cost would be denied", .red) : text

@@ -115,7 +115,7 @@ package struct SuggestionReport {
         case .rejected: "Not suggested, because an approver denied it:"
         case .large: "For a person to decide, because of the size or cost (a grant may fit):"
         case .other: "Still requires approval:"
-        case .denied: "Still denied:"
+        case .denied: "Would be denied with today's policies and usage, even if it passed at the time:"
         case .notEvaluated: "Not evaluated:"
         }
     }

@@ -26,6 +26,7 @@ package enum WhyDocument {
         document["admittedBy"] = object.admittedBy?.json
         if !object.steps.isEmpty { document["steps"] = object.steps.json }
         if !object.checks.isEmpty { document["checks"] = object.checks.json }
+        document["grant"] = object.grant?.document(at: .systemNow())
         document["rollback"] = object.rollback?.json
         document["sandbox"] = object.sandbox?.json
         document["problem"] = object.problem?.json

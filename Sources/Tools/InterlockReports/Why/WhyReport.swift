@@ -61,7 +61,7 @@ package struct WhyReport {
     private func heading(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {
         let title =
             terminal.styled(object.title, .bold) + "  "
-            + terminal.styled(printable(object.state), Self.style(ofState: object.state))
+            + terminal.styled(printable(object.shownState), Self.style(ofState: object.shownState))
         let message = object.isMessageCoveredByPlan ? nil : object.message
         return [title] + (summary.map(plan.sentence) ?? []) + facts.lines("state", message)
     }

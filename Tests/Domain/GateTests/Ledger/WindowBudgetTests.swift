@@ -99,7 +99,7 @@ struct WindowBudgetTests {
                 guard remains: 40,320.00 is spent and 74,880.00 is committed
                 """,
                 """
-                a full month with the change costs 178,560.00 USD, which exceeds the limit of 120,000.00 set by budget.maxMonthly of policy guard; \
+                a full month of 31 days with the change costs 178,560.00 USD, which exceeds the limit of 120,000.00 set by budget.maxMonthly of policy guard; \
                 without the change it costs 119,040.00
                 """,
             ])

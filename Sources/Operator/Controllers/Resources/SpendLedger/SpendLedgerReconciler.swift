@@ -72,7 +72,9 @@ struct SpendLedgerReconciler: Reconciler {
             // The next count includes this time.
             return .outdatedCache
         }
-        return known < time ? .requeue : .after(min(Self.interval, max(end - now, .seconds(1))))
+        // All ledgers count at the full minute. Otherwise the budget of one namespace could show more than the whole cluster.
+        let pause: Duration = Self.interval - .microseconds(context.now().microseconds % 60_000_000)
+        return known < time ? .requeue : .after(min(pause, max(end - now, .seconds(1))))
     }
 
     private func owner(_ key: ObjectKey) -> LedgerOwner? {

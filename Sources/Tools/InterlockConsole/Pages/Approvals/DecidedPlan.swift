@@ -57,7 +57,7 @@ struct DecidedPlan: Sendable {
             ConsoleParts.lines(
                 "\(verb) by \(deciding.map(\.by).joined(separator: ", "))",
                 ConsoleParts.quoted(deciding.last?.justification)),
-            ConsoleParts.cost(of: summary), ConsoleParts.state(object.state),
+            ConsoleParts.cost(of: summary), ConsoleParts.state(object.shownState),
             at.map { ConsoleParts.time($0, now: now) } ?? "",
         ]
     }

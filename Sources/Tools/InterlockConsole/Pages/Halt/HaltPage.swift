@@ -179,7 +179,7 @@ struct HaltPage {
         let phases = tasks.compactMap(\.phase)
         let waiting = phases.count { $0 == .awaitingApproval || $0 == .planning }
         return (policy == nil ? "" : "up to ") + "\(waiting.groupedText) pending and "
-            + NumberText.count(phases.count(where: \.isInProgress), "running task")
+            + NumberText.count(tasks.count(where: \.isRunning), "running task")
     }
 
     private var past: HTML {

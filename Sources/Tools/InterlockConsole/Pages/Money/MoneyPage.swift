@@ -104,9 +104,8 @@ struct MoneyPage {
         // A forecast for only some currencies would look like the whole.
         if statement.totals.contains(where: { $0.forecast == nil }) { forecast = CurrencySums() }
         guard isPresent else { return [spent.tile("Spent", note: "for the full month"), tile(of: budgets)] }
-        let current = shown.filter { $0.spec.policy == nil && CostMonth(of: $0.spec) == month }
         let rate =
-            pools.map { PoolFigures.costTile("Current rate", of: $0, andPodsIn: current) }
+            pools.map { PoolFigures.costTile("Current rate", of: $0, andPods: statement.hourlyOfPods) }
             ?? Tile(label: "Current rate", value: "unknown", note: "no permission to read pools")
         return [
             rate, spent.tile("Month to date", note: "spent"),

@@ -15,9 +15,11 @@ struct StoppedChanges {
         let reason: HTML
         let at: Timestamp
         var count: Int = 1
+        /// Whether another policy denied a change for which this one required approval. Nobody was asked then.
+        var isDeniedElsewhere: Bool = false
 
-        var outcome: WriteOutcome { decision == .deny ? .denied : .approvalNeeded }
-        var result: String { outcome.result(isAudited: !isEnforced) }
+        var outcome: WriteOutcome { decision == .deny || isDeniedElsewhere ? .denied : .approvalNeeded }
+        var result: String { isDeniedElsewhere ? "Denied by another policy" : outcome.result(isAudited: !isEnforced) }
     }
 
     static let period: Duration = .seconds(7 * 86_400)
@@ -50,12 +52,14 @@ struct StoppedChanges {
             $0.policy == name || ($0.policy == RuleName.baseline && group.policy == name)
         }
         guard group.count > 0, let rule = rules.max(by: { $0.decision < $1.decision }) else { return nil }
+        let isEnforced: Bool = !group.hasPassed && !group.unenforcedPolicies.contains(rule.policy)
         return Row(
             title: ConsoleParts.link(group.summary, to: VerdictPage.address(of: entry)),
             place: "\(group.kindName) in \(entry.namespace)",
-            isEnforced: !group.hasPassed && !group.unenforcedPolicies.contains(rule.policy), decision: rule.decision,
+            isEnforced: isEnforced, decision: rule.decision,
             reason: ConsoleParts.lines(HTML(rule.kind == .highImpact ? group.cause : rule.message), HTML(rule.rule)),
-            at: group.lastAt, count: group.count)
+            at: group.lastAt, count: group.count,
+ isDeniedElsewhere: isEnforced && group.outcome == .denied && rule.decision != .deny)
     }
 
     /// The status has an entry for each rule. A row has the strictest rule of one object.

@@ -86,8 +86,8 @@ struct PoolFigures {
     }
 
     /// What the existing nodes cost. It names the pools that it leaves out.
-    /// - Parameter ledgers: cluster-wide ones, which have the cost of the pods outside of pools.
-    static func costTile(_ label: String, of pools: [GPUNodePool], andPodsIn ledgers: [SpendLedger] = []) -> Tile {
+    /// - Parameter pods: the hourly cost of the pods outside of pools, by currency.
+    static func costTile(_ label: String, of pools: [GPUNodePool], andPods pods: [String: Money] = [:]) -> Tile {
         let admitted = pools.filter { $0.status.admitted != nil }
         var (hourly, monthly, unpriced) = (CurrencySums(), CurrencySums(), 0)
         for pool in admitted {
@@ -98,11 +98,9 @@ struct PoolFigures {
             hourly.add(cost, in: currency)
             monthly.add(cost * Money.hoursPerMonth, in: currency)
         }
-        for ledger in ledgers {
-            for pods in ledger.status.running {
-                hourly.add(pods.hourly, in: ledger.spec.currency)
-                monthly.add(pods.hourly * Money.hoursPerMonth, in: ledger.spec.currency)
-            }
+        for (currency, cost) in pods {
+            hourly.add(cost, in: currency)
+            monthly.add(cost * Money.hoursPerMonth, in: currency)
         }
         let note =
             unpriced > 0

@@ -33,7 +33,7 @@ struct TaskPage {
     var page: ConsolePage {
         let (object, metadata) = (plan.object, task.metadata)
         let progress = TaskProgress(task: task, approvals: plan.summary?.approvals)
-        let tone = ConsoleParts.tone(ofState: object.state)
+        let tone = ConsoleParts.tone(ofState: object.shownState)
         let result = object.isWaiting ? nil : object.message.map { ConsoleParts.notice(tone, HTML($0)) }
         // An approver reads the plan first. Afterwards, the first question is how far the task is.
         let (early, late): (HTML, HTML) = plan.isOpen ? ("", progress.stages) : (progress.stages, "")
@@ -45,7 +45,7 @@ struct TaskPage {
             title: plan.summary?.sentence ?? "Task \(metadata.name)",
             section: plan.isOpen ? .approvals : .tasks,
             above: [
-                ConsoleParts.state(object.state), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
+                ConsoleParts.state(object.shownState), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
             ],
             below: task.spec.statedObjective.map { ConsoleParts.quotation($0, as: "Objective", by: author) } ?? "",
             content: plan.notices + [early, result ?? "", layout, late, timeline], binding: plan.binding,

@@ -85,7 +85,7 @@ struct TasksPage {
                 ConsoleParts.lines(
                     ConsoleParts.link(summary?.headline ?? task.metadata.name, to: task.path),
                     isExplained ? ConsoleParts.excerpt(task.message ?? "") : ConsoleParts.quoted(task.objective)),
-                ConsoleParts.state(task.state),
+                ConsoleParts.state(task.shownState),
                 ConsoleParts.lines(HTML(task.agent ?? ""), HTML(task.metadata.namespace)),
                 summary == nil ? "" : ConsoleParts.cost(of: summary),
                 task.since.map { ConsoleParts.time($0, now: now) } ?? "",

@@ -33,7 +33,7 @@ extension AgentTask {
         case .awaitingApproval:
             let message = status.message ?? "waiting for approval"
             add(.waitingForApproval, at: since, topic: digest, message: message, until: deadline, verb: "approve") {
-                since + $0.after
+                max(since + $0.after, termsApprovedBy ?? since)
             }
             for expiry in status.approvals?.expiries ?? [] where expiry.end > now {
                 add(
@@ -76,6 +76,12 @@ extension AgentTask {
         var emergencies = breakGlassEscalations(status.breakGlass, to: routes, agent: spec.agent, requester: requester)
         for index in emergencies.indices { describe(&emergencies[index].escalation) }
         return occasions + emergencies
+    }
+
+    /// An approver who adds a lease or a grant approves the resulting plan a moment later, so nobody is asked before this time.
+    private var termsApprovedBy: Timestamp? {
+        let own: GivenApproval? = status.approvals?.given.first { $0.by == status.approverTerms?.by }
+        return own.flatMap { $0.counts ? nil : $0.at }.map { $0 + .seconds(30) }
     }
 
     /// Adds the summary, if the message is about the present plan.
