@@ -207,9 +207,9 @@ let package = Package(
         Layer.tools.library(
             "InterlockDemo",
             [
-                "Controllers", "Cryptography", "DevCluster", "Evidence", "HTTPServer", "InterlockAPI",
+                "Controllers", "Cryptography", "DevCluster", "Evidence", "HTTP", "HTTPServer", "InterlockAPI",
                 "InterlockClient", "InterlockConsole", "InterlockReports", "JSON", "KubeClient", "KubeCore",
-                "KubeRuntime", "Programs", "Providers", "Simulations", "SSHSignature", "YAML", log,
+                "KubeRuntime", "Programs", "Providers", "Simulations", "SSHSignature", "YAML", log, metrics,
             ]),
         Layer.tools.library(
             "InterlockAgentTools",

@@ -7,6 +7,7 @@
     dana: [team-leads]
     erin: [sre-on-call]
     capacity-agent: [ai-agents]
+    coding-agent: [ai-agents]
     release-agent: [ai-agents]
     training-agent: [ai-agents]
   metrics:

@@ -22,6 +22,9 @@ static const char examples_company_05_month[] = {
 static const char examples_company_06_today[] = {
 #embed "../../../examples/company/06-today.yaml"
 };
+static const char examples_company_07_writes[] = {
+#embed "../../../examples/company/07-writes.yaml"
+};
 static const char examples_story_01_namespaces[] = {
 #embed "../../../examples/story/01-namespaces.yaml"
 };
@@ -158,6 +161,7 @@ static const il_file files[] = {
     CARRIED("examples/company/04-policies.yaml", examples_company_04_policies),
     CARRIED("examples/company/05-month.yaml", examples_company_05_month),
     CARRIED("examples/company/06-today.yaml", examples_company_06_today),
+    CARRIED("examples/company/07-writes.yaml", examples_company_07_writes),
     CARRIED("examples/story/01-namespaces.yaml", examples_story_01_namespaces),
     CARRIED("examples/story/02-prices.yaml", examples_story_02_prices),
     CARRIED("examples/story/03-policies.yaml", examples_story_03_policies),

@@ -202,11 +202,11 @@ extension InterlockController {
     /// The server for all webhooks of this controller. See `StampWebhook` for the parameters.
     package func webhook(
         folder: String, host: String, port: Int, namespace: String, events: EventRecorder?, peers: HTTPClient,
-        metrics: any MetricsFactory
+        metrics: any MetricsFactory, logger: Logger = Logger(label: "interlock.webhook")
     ) -> StampWebhook {
         let webhook = StampWebhook(
             folder: folder, host: host, port: port, namespace: namespace, events: events, clock: ContinuousClock(),
-            logger: Logger(label: "interlock.webhook"), metrics: metrics
+            logger: logger, metrics: metrics
         ) { [writes] in await writes.answer($0, $1, peers: peers) }
         health.watchCertificate { [weak webhook] in webhook?.certificateProblem != nil }
         return webhook

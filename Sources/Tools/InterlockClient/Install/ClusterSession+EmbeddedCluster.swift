@@ -17,8 +17,10 @@ extension ClusterSession {
 
     /// Makes an embedded API server send the writes of agents to a controller on this machine.
     ///
-    /// - Parameter folder: gets the certificate, for the controller's `--webhook-dir`.
-    package func guardEmbeddedWrites(certificateIn folder: String, port: Int) async throws {
+    /// - Parameters:
+    ///   - folder: gets the certificate, for the controller's `--webhook-dir`.
+    ///   - users: the agents. The controller cannot tell that a user is in the group of agents.
+    package func guardEmbeddedWrites(certificateIn folder: String, port: Int, users: [String] = ["agent-bot"]) async throws {
         let hosts = ["interlock-webhook.\(Manifests.defaultNamespace).svc"]
         let made = try ServerCertificates(
             named: "interlock-webhook", hosts: hosts, addresses: ["127.0.0.1"], days: 3_650)
@@ -27,9 +29,8 @@ extension ClusterSession {
         for (name, text) in ["tls.key": made.key, "ca.crt": made.authority, "tls.crt": made.certificate] {
             try UserFile.write(Array(text.utf8), to: "\(folder)/\(name)")
         }
-        let configuration = try WebhookManifests(namespace: Manifests.defaultNamespace).writes(of: [
-            AdmissionManifests.agentGroup, AdmissionManifests.group(ofUser: "agent-bot"),
-        ])
+        let configuration = try WebhookManifests(namespace: Manifests.defaultNamespace).writes(
+of: [AdmissionManifests.agentGroup] + users.map(AdmissionManifests.group(ofUser:)))
         _ = try await install(
             configuration.changingWebhooks { webhook in
                 let path =

@@ -33,8 +33,10 @@ struct CompanyPlayer {
         }
     }
 
-    private func play(_ step: CompanyStep) async throws {
+    func play(_ step: CompanyStep) async throws {
         stage.prometheus.set(step.metrics)
+        if let agent = step.onboard { return try await onboard(agent) }
+        if let object = step.write { return try await write(object, in: step) }
         if let object = step.newObject { try await stage.session(of: step.user).create(object) }
         guard let object = step.newObject ?? step.observe,
             let kind = Self.reconciledKinds.first(where: { $0.kind == object["kind"]?.stringValue })

@@ -3,6 +3,7 @@ import Cryptography
 import DevCluster
 import Evidence
 import FoundationEssentials
+import HTTP
 import HTTPServer
 import InterlockAPI
 import InterlockClient
@@ -10,6 +11,7 @@ import KubeClient
 import KubeCore
 import KubeRuntime
 import Logging
+import Metrics
 import SSHSignature
 
 /// An API server, the real controller and the simulations around them, all in this process and at one time of day.
@@ -25,11 +27,17 @@ final class CompanyStage: Sendable {
     let logger: Logger
     private let cluster: DevCluster
     private let metricsServer: HTTPServer
+    private let certificateFolder: String
+    private let agents: [String]
+    /// The webhook needs a client for other replicas, although there are none.
+    private let peers: HTTPClient = HTTPClient()
     private let sessions: [String: ClusterSession]
 
     /// Starts the servers. The kubeconfigs and the journal go to `folder`.
     init(_ script: CompanyScript, folder: URL, port: Int, logger: Logger) async throws {
         self.logger = logger
+        certificateFolder = folder.appending(path: "webhook").path
+        agents = script.accounts.filter { $0.user.groups.contains(AdmissionManifests.agentGroup) }.map(\.user.name)
         let time = PastTime(start: script.start ?? .systemNow())
         self.time = time
         journal = JournalFolder(folder.appending(path: "journal").path)
@@ -80,9 +88,15 @@ final class CompanyStage: Sendable {
     /// Installs Interlock, and runs the controller during `body`.
     func serving(_ body: () async throws -> Void) async throws {
         try await admin.installEmbedded()
+        let port: Int = try await LocalPort.unused()
+        try await admin.guardEmbeddedWrites(certificateIn: certificateFolder, port: port, users: agents)
+        let webhook: StampWebhook = controller.webhook(
+            folder: certificateFolder, host: "127.0.0.1", port: port, namespace: Manifests.defaultNamespace, events: nil,
+            peers: peers, metrics: MetricsSystem.factory, logger: logger)
         try await withThrowingDiscardingTaskGroup { group in
             defer { group.cancelAll() }
             group.addTask { await self.controller.run() }
+            group.addTask { await webhook.run() }
             group.addTask { await SimulatedWorkloads(session: self.admin, time: self.time, logger: self.logger).run() }
             try await admin.awaitAdmissionRecord()
             // Creation times are whole seconds, and only objects from after the record have a proven requester.
@@ -93,6 +107,7 @@ final class CompanyStage: Sendable {
 
     func stop() async {
         for session in sessions.values { await session.client.shutdown() }
+        await peers.shutdown()
         await metricsServer.shutdown()
         await cluster.shutdown()
     }

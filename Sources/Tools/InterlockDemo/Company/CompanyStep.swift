@@ -13,6 +13,8 @@ struct CompanyStep: SchemaObject {
     var task: String?
     var spec: JSONValue?
     var create: JSONValue?
+    var onboard: String?
+    var write: JSONValue?
     var observe: JSONValue?
     var answers: [CompanyAnswer] = []
     var takes: DurationString?
@@ -28,6 +30,8 @@ struct CompanyStep: SchemaObject {
         .optional("task", \.task, "Creates this task, as namespace/name."),
         .optional("spec", \.spec, "The spec of the task."),
         .optional("create", \.create, "Creates this object."),
+        .optional("onboard", \.onboard, "Gives the user of this name the starter policy, as namespace/name."),
+        .optional("write", \.write, "Creates this object, or patches it with these fields, as a direct write."),
         .optional("observe", \.observe, "Kind and metadata of an object that exists."),
         .collection("answers", \.answers, "The approvers' decisions when the object is awaiting approval."),
         .optional("takes", \.takes, "About how long the object needs to reach its state."),

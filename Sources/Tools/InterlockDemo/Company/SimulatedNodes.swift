@@ -41,7 +41,7 @@ struct SimulatedNodes: Sendable {
             return gpus > 0 ? Self.pod(on: node, gpus: gpus, of: pool) : nil
         }
         try await set([Self.nodePool(name, spec)], .nodePool, of: pool)
-        try await set(nodes.map { Self.node($0, in: name, spec) }, .node, of: pool)
+        try await set(nodes.map { Self.node($0, in: pool.key, spec) }, .node, of: pool)
         try await set(pods, .pod, of: pool)
     }
 
@@ -56,10 +56,7 @@ struct SimulatedNodes: Sendable {
         let options = ListOptions(labelSelector: "\(Self.label(of: kind))=\(pool.metadata.name)")
         let existing = Set(try await client.listAll(kind, namespace: namespace, options: options).objects.map(name))
         for object in objects where !existing.contains(name(object)) {
-            _ = try await client.create(kind, namespace: namespace, object: object)
-            guard let status = object["status"] else { continue }
-            _ = try await client.mergePatch(
-                kind, namespace: namespace, name: name(object), patch: ["status": status], subresource: "status")
+            try await session.createWithStatus(object, kind, in: namespace)
         }
         for surplus in existing.subtracting(objects.map(name)) {
             _ = try await client.delete(kind, namespace: namespace, name: surplus, gracePeriodSeconds: 0)
@@ -87,9 +84,11 @@ struct SimulatedNodes: Sendable {
         ]
     }
 
-    private static func node(_ name: String, in pool: String, _ spec: GPUNodePoolSpec) -> JSONValue {
+    private static func node(_ name: String, in pool: ObjectKey, _ spec: GPUNodePoolSpec) -> JSONValue {
         let labels: JSONObject = [
-            poolLabel: .string(pool), "karpenter.sh/capacity-type": "on-demand",
+            // Without these two, the pods would be charged in addition to their pool.
+            PoolKey.name: .string(pool.name), PoolKey.namespace: .string(pool.namespace),
+            poolLabel: .string(pool.name), "karpenter.sh/capacity-type": "on-demand",
             "node.kubernetes.io/instance-type": .string(spec.allInstanceTypes.first ?? ""),
             "topology.kubernetes.io/region": .string(spec.region),
         ]
