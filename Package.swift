@@ -128,7 +128,7 @@ let package = Package(
             ]),
         Layer.domain.library(
             "Planning", ["Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "Text"]),
-        Layer.domain.library("Summaries", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text"]),
+        Layer.domain.library("Summaries", ["Findings", "Gate", "InterlockAPI", "JSON", "KubeCore", "Text"]),
         Layer.domain.library(
             "Differences", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Text", "YAML"]),
         Layer.domain.library(
@@ -179,7 +179,8 @@ let package = Package(
         Layer.tools.library(
             "InterlockReports",
             [
-                "Cryptography", "Differences", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON", "KubeCore",
+                "Cryptography", "Differences", "Findings", "Gate", "HTML", "InterlockAPI", "InterlockClient", "JSON",
+                "KubeCore",
                 "KubeRuntime", "Previews", "Summaries", "Text", "YAML",
             ]),
         Layer.tools.library(

@@ -10,7 +10,9 @@ enum NamespaceController {
         }
         guard let namespace = event.new else { return }
         if event.change == .added {
-            add(["kind": "ServiceAccount"], to: "serviceaccounts", ObjectKey(namespace: event.key.name, name: "default"), in: &state)
+            add(
+                ["kind": "ServiceAccount"], to: "serviceaccounts",
+                ObjectKey(namespace: event.key.name, name: "default"), in: &state)
             addRootCA(to: event.key.name, in: &state)
         }
         if namespace.isBeingDeleted, event.old?.isBeingDeleted != true {

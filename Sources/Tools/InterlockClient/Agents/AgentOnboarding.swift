@@ -100,7 +100,8 @@ package struct AgentOnboarding: Sendable {
     }
 
     /// - Parameter namespace: nil for the whole cluster.
-    private func binding(_ purpose: String, to role: String, in namespace: String?, for subjects: [String]? = nil) -> String
+    private func binding(_ purpose: String, to role: String, in namespace: String?, for subjects: [String]? = nil)
+        -> String
     {
         """
         apiVersion: rbac.authorization.k8s.io/v1

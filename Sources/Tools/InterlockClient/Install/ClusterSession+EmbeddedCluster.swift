@@ -20,7 +20,9 @@ extension ClusterSession {
     /// - Parameters:
     ///   - folder: gets the certificate, for the controller's `--webhook-dir`.
     ///   - users: the agents. The controller cannot tell that a user is in the group of agents.
-    package func guardEmbeddedWrites(certificateIn folder: String, port: Int, users: [String] = ["agent-bot"]) async throws {
+    package func guardEmbeddedWrites(certificateIn folder: String, port: Int, users: [String] = ["agent-bot"])
+        async throws
+    {
         let hosts = ["interlock-webhook.\(Manifests.defaultNamespace).svc"]
         let made = try ServerCertificates(
             named: "interlock-webhook", hosts: hosts, addresses: ["127.0.0.1"], days: 3_650)
@@ -30,7 +32,7 @@ extension ClusterSession {
             try UserFile.write(Array(text.utf8), to: "\(folder)/\(name)")
         }
         let configuration = try WebhookManifests(namespace: Manifests.defaultNamespace).writes(
-of: [AdmissionManifests.agentGroup] + users.map(AdmissionManifests.group(ofUser:)))
+            of: [AdmissionManifests.agentGroup] + users.map(AdmissionManifests.group(ofUser:)))
         _ = try await install(
             configuration.changingWebhooks { webhook in
                 let path =

@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 extension GuardedObject {
     /// The state for people. The phase of a grant's task says nothing about the grant, unless new terms are pending approval.

@@ -41,7 +41,11 @@ extension ClusterSession {
         func fates(_ kinds: [TargetKind]) async throws -> [RollbackTraffic.Fate] {
             var objects: [JSONValue] = []
             for kind in kinds {
-                if let found = try await lists.objects(of: kind, in: namespace) { objects += found } else { unread.append(kind) }
+                if let found = try await lists.objects(of: kind, in: namespace) {
+                    objects += found
+                } else {
+                    unread.append(kind)
+                }
             }
             return objects.map { ($0, steps.result(for: $0)) }
         }
@@ -52,7 +56,9 @@ extension ClusterSession {
         ).objections
         for index in steps.indices where steps[index].changesObject && steps[index].namespace == namespace {
             steps[index].obstacle = objections[steps[index].version.uid ?? ""]
-            if (WorkloadReading.kinds + [service]).contains(steps[index].writes[0].kind) { steps[index].unreadKinds = unread }
+            if (WorkloadReading.kinds + [service]).contains(steps[index].writes[0].kind) {
+                steps[index].unreadKinds = unread
+            }
         }
     }
 
@@ -209,7 +215,8 @@ private struct ReadableLists {
         let key: [String] = [namespace, kind.rawValue]
         if let objects = known[key] { return objects }
         var objects: [JSONValue]?
-        do throws(APIError) { objects = try await client.listAll(kind.inVersion1, namespace: namespace).objects } catch {
+        do throws(APIError) { objects = try await client.listAll(kind.inVersion1, namespace: namespace).objects } catch
+        {
             guard error.isForbidden || error.isNotFound else { throw error }
             if error.isNotFound { objects = [] }
         }

@@ -22,7 +22,9 @@ extension ConsoleVisit {
             try await list(AgentTask.kind) { listed in
                 // The status is most of a task, and only its phase is needed.
                 let spec = listed.document["spec"].flatMap { try? AgentTaskSpec(json: $0.value) }
-                return spec.map { TaskOutline($0, in: listed.key.namespace, phase: listed.phase, isRunning: listed.isRunning) }
+                return spec.map {
+                    TaskOutline($0, in: listed.key.namespace, phase: listed.phase, isRunning: listed.isRunning)
+                }
             }
         }
     }

@@ -18,7 +18,10 @@ struct TaskOutline: Sendable {
         targets = spec.targets.map { ($0.kind, $0.name) }
     }
 
-    init(_ task: AgentTask) { self.init(task.spec, in: task.metadata.namespace, phase: task.status.phase, isRunning: GuardedObject(task).isRunning) }
+    init(_ task: AgentTask) {
+        self.init(
+            task.spec, in: task.metadata.namespace, phase: task.status.phase, isRunning: GuardedObject(task).isRunning)
+    }
 
     /// Each once.
     var pools: Set<ObjectKey> {

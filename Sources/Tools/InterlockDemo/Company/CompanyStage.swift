@@ -44,7 +44,8 @@ final class CompanyStage: Sendable {
         try FileManager.default.createDirectory(atPath: journal.path, withIntermediateDirectories: false)
         // Watches resume after a jump of days.
         let lasting = Duration.seconds(400 * 86_400)
-        var serving = DevCluster.Configuration(port: port, accounts: script.accounts, historyAge: lasting, requestLogLimit: 0, clock: { time.now })
+        var serving = DevCluster.Configuration(
+            port: port, accounts: script.accounts, historyAge: lasting, requestLogLimit: 0, clock: { time.now })
         serving.publishesRootCA = true
         cluster = DevCluster(configuration: serving)
         _ = try await cluster.start()
@@ -91,7 +92,8 @@ final class CompanyStage: Sendable {
         let port: Int = try await LocalPort.unused()
         try await admin.guardEmbeddedWrites(certificateIn: certificateFolder, port: port, users: agents)
         let webhook: StampWebhook = controller.webhook(
-            folder: certificateFolder, host: "127.0.0.1", port: port, namespace: Manifests.defaultNamespace, events: nil,
+            folder: certificateFolder, host: "127.0.0.1", port: port, namespace: Manifests.defaultNamespace,
+            events: nil,
             peers: peers, metrics: MetricsSystem.factory, logger: logger)
         try await withThrowingDiscardingTaskGroup { group in
             defer { group.cancelAll() }

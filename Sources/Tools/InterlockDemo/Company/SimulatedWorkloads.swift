@@ -75,7 +75,8 @@ struct SimulatedWorkloads: Sendable {
         let identity: JSONValue = [
             "apiVersion": "v1", "kind": "Pod", "metadata": ["name": .string(name), "ownerReferences": [owner.json]],
         ]
-        let pod: JSONValue = PodView.template(in: workload["spec"]).object.merging(patch: identity).merging(patch: fields)
+        let pod: JSONValue = PodView.template(in: workload["spec"]).object.merging(patch: identity).merging(
+            patch: fields)
         try await session.createWithStatus(pod, .pod, in: namespace)
     }
 }

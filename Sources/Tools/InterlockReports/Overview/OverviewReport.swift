@@ -21,7 +21,8 @@ package struct OverviewReport {
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
         let state = overview.health.flatMap(health) + stuck + regressed + halts + audits
-        return [title, state, waiting + running + grants + leases + rollouts, pools + pods + money + closings].paragraphs
+        return [title, state, waiting + running + grants + leases + rollouts, pools + pods + money + closings]
+            .paragraphs
     }
 
     private var place: String {

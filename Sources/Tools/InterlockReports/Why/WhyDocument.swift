@@ -2,6 +2,7 @@ import InterlockAPI
 import InterlockClient
 import JSON
 import KubeCore
+import KubeRuntime
 import Summaries
 
 /// `why -o json`.

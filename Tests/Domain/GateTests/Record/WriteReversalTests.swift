@@ -274,7 +274,9 @@ struct WriteReversalTests {
 
     @Test("without its second key, a record has no hidden value")
     func withoutHolder() {
-        let (old, new) = (WriteWorld.object("ConfigMap", ["data": ["a": "1"]]), WriteWorld.object("ConfigMap", ["data": ["a": "2"]]))
+        let (old, new) = (
+            WriteWorld.object("ConfigMap", ["data": ["a": "1"]]), WriteWorld.object("ConfigMap", ["data": ["a": "2"]])
+        )
         let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new)
         #expect(write.locked(with: Self.holder).sealed != nil)
         #expect(write.locked(with: nil).sealed == nil)

@@ -130,7 +130,8 @@ struct TurnoverTests {
         arguments: [(9, Decision.requireApproval), (10, .requireApproval), (11, .allow)])
     func duplicateDaemon(second: Int64, expected: Decision) throws {
         var live = try Live(
-            "DaemonSet", pods: ["old", "bad"], ["updateStrategy": ["rollingUpdate": ["maxSurge": 1, "maxUnavailable": 0]]])
+            "DaemonSet", pods: ["old", "bad"],
+            ["updateStrategy": ["rollingUpdate": ["maxSurge": 1, "maxUnavailable": 0]]])
         for (index, created) in [10, second].enumerated() {
             live.world.neighbors?[index]["metadata"]?["creationTimestamp"] = Timestamp(seconds: created).json
             live.world.neighbors?[index]["spec"] = ["nodeName": "a"]

@@ -52,7 +52,8 @@ struct LivePods {
 
     func turnover(withChangeAt size: Int) -> PodTurnover {
         let result: PodTurnover = turnover(to: change.after, size, current: current.after)
-        return change.kind == .daemonSet ? result.leaving(atMost: min(daemonsThatStay, ready - duplicates), of: pods) : result
+        return change.kind == .daemonSet
+            ? result.leaving(atMost: min(daemonsThatStay, ready - duplicates), of: pods) : result
     }
 
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
@@ -94,7 +95,8 @@ extension PodView {
         // Only a later readiness proves that the second of its creation is over.
         if isSurgeDue, readinessChangedAt == createdAt { return true }
         return outdated.contains {
-            !$0.isReady && [nil, spec["nodeName"]].contains($0.spec["nodeName"]) && $0.createdAt ?? createdAt <= createdAt
+            !$0.isReady && [nil, spec["nodeName"]].contains($0.spec["nodeName"])
+                && $0.createdAt ?? createdAt <= createdAt
         }
     }
 }

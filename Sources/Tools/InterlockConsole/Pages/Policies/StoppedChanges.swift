@@ -59,7 +59,7 @@ struct StoppedChanges {
             isEnforced: isEnforced, decision: rule.decision,
             reason: ConsoleParts.lines(HTML(rule.kind == .highImpact ? group.cause : rule.message), HTML(rule.rule)),
             at: group.lastAt, count: group.count,
- isDeniedElsewhere: isEnforced && group.outcome == .denied && rule.decision != .deny)
+            isDeniedElsewhere: isEnforced && group.outcome == .denied && rule.decision != .deny)
     }
 
     /// The status has an entry for each rule. A row has the strictest rule of one object.

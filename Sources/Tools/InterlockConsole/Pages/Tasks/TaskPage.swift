@@ -45,7 +45,8 @@ struct TaskPage {
             title: plan.summary?.sentence ?? "Task \(metadata.name)",
             section: plan.isOpen ? .approvals : .tasks,
             above: [
-                ConsoleParts.state(object.shownState), HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
+                ConsoleParts.state(object.shownState),
+                HTML("span", [:], "Task \(metadata.name) in \(metadata.namespace)"),
             ],
             below: task.spec.statedObjective.map { ConsoleParts.quotation($0, as: "Objective", by: author) } ?? "",
             content: plan.notices + [early, result ?? "", layout, late, timeline], binding: plan.binding,

@@ -75,7 +75,9 @@ struct OnboardCommand: AsyncParsableCommand {
     var cordon: Bool = false
 
     @Flag(
-        help: "Give the controller no write access to the agent's objects. Direct writes and grants work, but tasks cannot change them.")
+        help:
+            "Give the controller no write access to the agent's objects. Direct writes and grants work, but tasks cannot change them."
+    )
     var directOnly: Bool = false
 
     func validate() throws {
