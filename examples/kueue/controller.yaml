@@ -75,7 +75,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: controller
-        image: interlock:0.4.0
+        image: interlock:0.5.0
         args: [kueue, --log-format=json]
         ports:
         - {name: http, containerPort: 8080, protocol: TCP}

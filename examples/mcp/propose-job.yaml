@@ -24,7 +24,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: propose
-        image: interlock:0.4.0
+        image: interlock:0.5.0
         args: [propose, --task, faster-checkout]
         env:
         - {name: OPENAI_BASE_URL, value: "http://vllm.models:8000/v1"}

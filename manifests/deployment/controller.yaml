@@ -54,7 +54,7 @@ spec:
         effect: NoSchedule
       containers:
       - name: controller
-        image: interlock:0.4.0
+        image: interlock:0.5.0
         args:
         - controller
         # All IPv4 and IPv6 addresses, because the kubelet probes the first address of the pod.

@@ -1,4 +1,4 @@
 /// The version that this program reports to users and servers.
 package enum InterlockVersion {
-    package static let text = "0.4.0"
+    package static let text = "0.5.0"
 }
