@@ -82,7 +82,7 @@ spec:
     reason: Forbidden
   # Another program could read an optional ConfigMap of such a name as its files or variables.
   - expression: |-
-      object == null || ['data', 'binaryData'].all(part, dyn(object)[?part].orValue({}).all(k,
+      object == null || ['data', 'binaryData'].all(part, dyn(dyn(object)[?part].orValue({})).all(k,
         dyn(object)[?part][?k] == variables.before[?part][?k]
         || k in (object.metadata.name.endsWith('-agent')
           ? ['agent', 'canary', 'enabled', 'endpoints', 'features', 'flags', 'model', 'riskClass', 'rolledBack', 'shares', 'stable', 'weight']

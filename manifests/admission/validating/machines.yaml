@@ -100,10 +100,11 @@ spec:
         [dyn('the annotation '), dyn(variables.before), dyn(variables.after)],
         [dyn('the label '), dyn(oldObject.metadata.?labels.orValue({})), dyn(object.metadata.?labels.orValue({}))]
       ].map(maps, (maps[2].filter(k, !(maps[2][?k] == maps[1][?k])) + maps[1].filter(k, !(k in maps[2]))).map(k, maps[0] + k))
+  # In an older API version, Cluster API itself copies the size into the last annotation.
   - name: clusterAPISize
     expression: |-
       ['spec.replicas', 'the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size',
-        'the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size']
+        'the annotation cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size', 'the annotation cluster.x-k8s.io/conversion-data']
   - name: allowed
     expression: |-
       ['the annotation kubectl.kubernetes.io/last-applied-configuration', 'spec.' + variables.inner]

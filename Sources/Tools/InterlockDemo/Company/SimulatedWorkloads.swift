@@ -29,7 +29,10 @@ struct SimulatedWorkloads: Sendable {
         let pods: Int64 = deployment[path: "spec", "replicas"]?.integerValue ?? 1
         let image: String? = PodView.template(in: deployment["spec"]).spec["containers"]?[0]?["image"]?.stringValue
         let isStuck: Bool = image?.hasSuffix("-unpublished") == true
-        let container: JSONValue = ["name": "main", "state": ["waiting": ["reason": "ImagePullBackOff"]]]
+        let container: JSONValue = [
+            "name": "main", "image": .string(image ?? ""), "imageID": "", "ready": false, "restartCount": 0,
+            "state": ["waiting": ["reason": "ImagePullBackOff"]],
+        ]
         try await setPod(
             of: deployment, Self.deployment,
             to: isStuck ? ["status": ["phase": "Pending", "containerStatuses": [container]]] : nil)
