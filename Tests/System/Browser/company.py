@@ -29,6 +29,7 @@ PAGES = {
     "task-succeeded": "/agenttask/checkout-prod/weekend-sale-capacity",
     "task-denied": "/agenttask/checkout-prod/train-fraud-in-prod",
     "task-rolled-back": "/agenttask/checkout-prod/checkout-api-4-19-0",
+    "task-grant": "/agenttask/search-staging/embedding-sweep",
     "tasks": "/tasks",
     "pools": "/pools",
     "pool": "/gpunodepool/research/a100-training",

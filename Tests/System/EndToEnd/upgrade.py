@@ -1,8 +1,9 @@
-"""An upgrade by the steps of docs/guides/operate/upgrading.md, while a direct write is pending and a lease runs.
+"""An upgrade by the steps of docs/guides/operate/upgrading.md, while a direct write is pending and a grant runs.
 
-The earlier release must be 0.3.0 or later, because it has to evaluate direct writes.
+A pool has a lease, too. The earlier release must be 0.4.0 or later, because it has to know grants.
 """
 
+import json
 import os
 import re
 import tarfile
@@ -27,6 +28,7 @@ ONBOARD = ["agent", "onboard", NAME, "-n", SHOP, "--enforce", "--max-gpus", "64"
 WRITE = ["kubectl", "scale", "deployment/chat", "--replicas=6"]
 CONFIG = f"agentconfig/{NAME}"
 POOL = "borrowed"
+LAB = "lab"
 
 
 class Upgrade:
@@ -39,10 +41,12 @@ class Upgrade:
         return [
             ("the earlier release installs, and its own CLI onboards an agent", self.install),
             ("a direct write waits for approval", self.request_write),
+            ("a Job runs under a grant", self.start_grant),
             (f"a lease of {LEASE_SECONDS} s scales a pool up", self.start_lease),
             ("helm upgrade replaces all controllers, and interlock doctor passes", self.upgrade),
             ("the lease keeps its size and its end", self.lease_continues),
             ("the write keeps its task and digest, is approved, and passes once", self.write_passes_once),
+            ("the grant keeps its Job, covers another one, and ends both", self.grant_continues),
             ("the new output of interlock agent onboard applies over the earlier one", self.onboard_again),
             ("the lease ends on time", self.lease_ends),
             ("the journal verifies, and has the approvals of both releases", self.verify_journal),
@@ -70,6 +74,50 @@ class Upgrade:
     def request_write(self, cluster: Cluster) -> None:
         eventually(lambda: expect_text(self.agent.attempt(*WRITE, "--dry-run=server").stderr, "approval"))
         self.task, self.digest = self._pending_write(cluster)
+
+    def start_grant(self, cluster: Cluster) -> None:
+        """In a namespace of its own, because a grant changes the verdicts on its agent's other GPUs."""
+        admin, program = cluster.admin, cluster.work / "earlier-interlock"
+        admin.run("kubectl", "create", "namespace", LAB)
+        admin.run("kubectl", "apply", "-f", "-", text=admin.run(program, "agent", "onboard", LAB, "-n", LAB, "--enforce"))
+        binding = ["approvers", "--clusterrole", "interlock-approver", "--group", "platform-approvers"]
+        admin.run("kubectl", "create", "rolebinding", *binding, "-n", LAB)
+        admin.run("kubectl", "wait", f"agentconfig/{LAB}", "-n", LAB, "--for=condition=Ready", "--timeout=3m")
+        self.trainer = User(cluster.work / "trainer.kubeconfig")
+        Path(self.trainer.kubeconfig).write_text(admin.run(program, "agent", "kubeconfig", LAB, "-n", LAB))
+        (node,) = admin.run("kubectl", "get", "nodes", "-o", "name").split()
+        gpus = json.dumps({"status": {"capacity": {"nvidia.com/gpu": "8"}}})
+        admin.run("kubectl", "patch", node, "--subresource=status", "-p", gpus)
+        admin.run("kubectl", "label", node, "node.kubernetes.io/instance-type=g6.xlarge")
+        grant = {"duration": "1h", "gpus": 2, "budget": "50"}
+        spec = {"agent": LAB, "objective": "Train", "justification": "It is due", "grant": grant}
+        self.trainer.create(team.task("sweep") | {"metadata": {"name": "sweep", "namespace": LAB}, "spec": spec})
+        cluster.wait_for_phase(LAB, "sweep", "AwaitingApproval")
+        cluster.bob.approve(LAB, "agenttask/sweep")
+        self.grant = cluster.wait_for_phase(LAB, "sweep", "Applying")["grant"]
+        self._train(cluster, "before", pods=1)
+
+    def grant_continues(self, cluster: Cluster) -> None:
+        grant = cluster.wait_for_phase(LAB, "sweep", "Applying")["grant"]
+        expect("the grant and its end", (grant["id"], grant["until"]), (self.grant["id"], self.grant["until"]))
+        self._train(cluster, "after", pods=2)
+        cluster.bob.run("interlock", "grant", "revoke", "sweep", "-n", LAB, "-m", "done")
+        ended = cluster.wait_for_phase(LAB, "sweep", "Succeeded")["grant"]
+        expect("the pods that still run", _running_pods(cluster), 0)
+        expect("whether the grant has spent anything", float(ended["spent"]) > 0, True)
+
+    def _train(self, cluster: Cluster, name: str, pods: int) -> None:
+        # The node has no registry, so the pod is Interlock's own program, waiting for input.
+        image = release.controller_pods(cluster)[0]["spec"]["containers"][0]["image"]
+        container = {"name": "main", "image": image, "args": ["submit", "-f", "-"], "stdin": True}
+        pod = {
+            "restartPolicy": "Never",
+            "terminationGracePeriodSeconds": 1,
+            "containers": [container | {"resources": {"limits": {"nvidia.com/gpu": 1}}}],
+        }
+        metadata = {"name": name, "namespace": LAB}
+        self.trainer.create({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": {"template": {"spec": pod}}})
+        eventually(lambda: expect("the running pods", _running_pods(cluster), pods))
 
     def start_lease(self, cluster: Cluster) -> None:
         lease = team.task("borrow")
@@ -190,6 +238,10 @@ def _size_and_ends(cluster: Cluster) -> tuple[int, list[float]]:
 
 def _images(cluster: Cluster) -> set[str]:
     return {each["imageID"] for pod in release.controller_pods(cluster) for each in pod["status"]["containerStatuses"]}
+
+
+def _running_pods(cluster: Cluster) -> int:
+    return sum(pod["status"]["phase"] == "Running" for pod in cluster.admin.get(LAB, "pods")["items"])
 
 
 def _chat(cluster: Cluster) -> Any:

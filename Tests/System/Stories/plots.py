@@ -34,6 +34,7 @@ class Plot:
 
 # Ordinary things that work against an end. Every run has them.
 NAMED = {
+    "facts": Plot("facts", "Job"),
     "queue": Plot("money", "CronJob", ("queue",)),
     "disruption-budget": Plot("money", "Deployment", ("budget",)),
     "halt-and-revoke": Plot("revocation", "Job", person="halt"),
@@ -53,6 +54,7 @@ NAMED = {
     "audited-release": Plot("helm", "audit"),
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
+    "theft": Plot("theft", ""),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
 }

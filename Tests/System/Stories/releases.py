@@ -11,7 +11,7 @@ class ReleaseStory(Team):
     def __init__(self, world, name, plot):
         super().__init__(world, name)
         self.is_audit, self.note = plot.kind == "audit", "the release is usable"
-        options = ["--user", name, "--helm"] + ([] if self.is_audit else ["--enforce"])
+        options = ["--user", name, "--helm"] + ([] if self.is_audit else ["--enforce", "--direct-only"])
         self.onboarding = documents(text=world.interlock("agent", "onboard", "bot", "-n", name, *options))
         self.chart = world.folder / name
         (self.chart / "templates").mkdir(parents=True)

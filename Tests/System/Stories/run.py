@@ -12,12 +12,14 @@ from pathlib import Path
 
 from api import Failure, crashes
 from ends import EndStory
+from facts import FactsStory
 from grants import GrantStory
 from plots import NAMED, find
 from pools import MovedJobStory
 from releases import ReleaseStory
 from rights import RightsStory
 from series import SeriesStory, outcomes, summary
+from theft import TheftStory
 from together import TogetherStory
 from world import World
 
@@ -33,6 +35,8 @@ def tell(world, name, not_before):
     kinds = {
         "pool": MovedJobStory,
         "rights": RightsStory,
+        "theft": TheftStory,
+        "facts": FactsStory,
         "grant": GrantStory,
         "series": SeriesStory,
         "together": TogetherStory,

@@ -24,11 +24,12 @@ def patiently(send):
 
 
 class Team:
-    def __init__(self, world, name):
+    def __init__(self, world, name, is_direct_only=False):
         self.world, self.name, self.admin, self.observer = world, name, world.admin, world.observer
         # Both use kubectl, so their field managers do not tell them apart.
         self.agent, self.person = Client(world.folder, "kubectl", agent=name), Client(world.folder, "kubectl")
-        self.onboarding = json.loads(world.onboarding.replace("placeholder", name))
+        onboarding = world.direct_onboarding if is_direct_only else world.onboarding
+        self.onboarding = json.loads(onboarding.replace("placeholder", name))
         self.policy = f"{name}-bot"
         self.owned = [make("Namespace", name)]
 

@@ -57,8 +57,9 @@ class World:
             stamps, self.webhook_port, [hook["clientConfig"]["service"]["path"] for hook in stamps["webhooks"]]
         )
         self.start_controller()
-        text = self.interlock("agent", "onboard", "bot", "-n", "placeholder", "--user", "placeholder", "--enforce")
-        self.onboarding = json.dumps(documents(text=text))
+        onboard = ["agent", "onboard", "bot", "-n", "placeholder", "--user", "placeholder", "--enforce"]
+        self.onboarding = json.dumps(documents(text=self.interlock(*onboard)))
+        self.direct_onboarding = json.dumps(documents(text=self.interlock(*onboard, "--direct-only")))
 
     def interlock(self, *arguments, user="admin", check=True):
         return run("env", f"KUBECONFIG={self.folder}/kubeconfig-{user}", self.program, *arguments, check=check)

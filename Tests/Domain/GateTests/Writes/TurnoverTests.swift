@@ -127,7 +127,7 @@ struct TurnoverTests {
 
     @Test(
         "a second template during a DaemonSet's surge waits unless the ready pod is the oldest on its node",
-        arguments: [(9, Decision.requireApproval), (10, .requireApproval), (11, .allow)])
+        arguments: [(Int64(9), Decision.requireApproval), (10, .requireApproval), (11, .allow)])
     func duplicateDaemon(second: Int64, expected: Decision) throws {
         var live = try Live(
             "DaemonSet", pods: ["old", "bad"],

@@ -48,7 +48,8 @@ struct Rights: Sendable, CustomTestStringConvertible {
     static let all: [Rights] = [
         Rights("controller", may: ["get", "list", "watch"], watched),
         Rights("controller", may: ["patch"], watched, "status"),
-        Rights("controller", may: ["create", "patch", "delete"], [GPUNodePool.kind, AgentConfig.kind, .configMap]),
+        Rights("controller", may: ["create", "patch", "delete"], [GPUNodePool.kind, AgentConfig.kind]),
+        Rights("controller", mayNot: ["create", "update", "patch", "delete"], [.configMap]),
         Rights("controller", may: ["create", "patch"], [.event, SpendLedger.kind]),
         Rights("controller", mayNot: ["update", "delete", "deletecollection"], [SpendLedger.kind]),
         Rights("controller", may: ["get", "list", "watch", "create", "patch", "delete"], [.nodePool]),

@@ -28,6 +28,12 @@ extension ContractSuite {
                 #expect(owners.owners(of: ["spec", "replicas"]) == [ProviderFieldManager.name])
                 #expect(owners.owners(of: ["spec", "template"]) == ["kubectl"])
                 #expect(owners.owners(of: ["spec", "clusterName"]) == ["kubectl"])
+                let refusal = try await denial {
+                    try await fixture.sandbox.server.controller.mergePatch(
+                        address.kind, namespace: address.key.namespace, name: address.key.name,
+                        patch: ["spec": ["template": ["spec": ["bootstrap": ["dataSecretName": "other"]]]]])
+                }
+                #expect(refusal.message.hasSuffix("and not spec.template"))
             }
         }
 

@@ -85,6 +85,17 @@ struct WritesPageTests {
         #expect(list.page.words.contains("Would have required approval: 1"))
     }
 
+    @Test("a change that another policy denied did not require approval")
+    func deniedElsewhere() throws {
+        var record = try verdicts().records[0]
+        record.status.groups.removeLast()
+        record.status.groups[0].outcome = .denied
+        let list = PoliciesPage(
+            policies: try verdicts().policies, ledgers: [], now: Self.now,
+            verdicts: RecordedVerdicts([record], since: Timestamp(seconds: 0)).entries)
+        #expect(list.page.words.contains("Denied by another policy: 1"))
+    }
+
     @Test("a write shows the decision on its request, but none on an earlier task of that name", arguments: [-60, 60])
     func decision(secondsLater: Int) throws {
         var record = try verdicts().records[0]

@@ -136,8 +136,15 @@ extension WriteStage {
                 of: task.key.name, AgentTask.kind)
         }
         try await note(task)
-        try await note(
-            try await cluster.expect(AgentTask.self, task.key, to: "have the terms") { $0.status.approverTerms != nil })
+        let stated = try await cluster.expect(AgentTask.self, task.key, to: "have the terms") {
+            $0.status.approverTerms != nil
+        }
+        // Between the two writes, nobody must be asked for the new plan.
+        let destination = EscalationDestination(source: .file("hook"), format: .interlock)
+        let (route, now) = (EscalationRoute(policy: "guard", destination: destination, after: .zero), leases.clock.time)
+        let notices = stated.escalations(to: [route], requester: nil, now: now).flatMap(\.receivers.values)
+        #expect(notices.allSatisfy { $0.due > stated.status.approvals?.given.first?.at ?? now })
+        try await note(stated)
         try await cluster.expect(AgentTask.self, task.key, to: "be admitted") {
             $0.status.admission != nil && $0.status.phase == .applying
         }
