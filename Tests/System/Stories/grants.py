@@ -82,6 +82,9 @@ class GrantStory(EndStory):
         manual["metadata"]["ownerReferences"] = [owner]
         for item in [manual, *owners]:
             self.passes(item)
+        persons = self.workload("Job", "persons", size=1)
+        persons["metadata"]["ownerReferences"] = [owner]
+        self.person.create(persons)
         self.expect_running()
         pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server"))
         pod = make("Pod", pod["metadata"]["name"], self.name)
@@ -89,6 +92,8 @@ class GrantStory(EndStory):
         for item in owners:
             self.write(lambda item=item: self.agent.delete(item, propagationPolicy="Orphan"))
         self.revoke(size=4)
+        until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
+        require(self.observer.running(self.name, "persons"), "a person's run of the CronJob was stopped")
 
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)

@@ -181,6 +181,7 @@ struct LeaseStepTests {
         (world.lease.kind, world.lease.ending.isNew, world.lease.duration) = (.cronJob, false, .hours(1))
         world.around.owners = [(-600, ""), (60, "manual"), (120, "")].map { start, origin in
             let metadata: JSONValue = [
+                "name": .string(origin == "manual" ? "by-hand" : "work-\(30_000_000 + start)"),
                 "uid": .string("j\(start)"), "creationTimestamp": (world.now + .seconds(start)).json,
                 "annotations": ["cronjob.kubernetes.io/instantiate": origin.json],
                 "ownerReferences": [["uid": "w", "controller": true]],
@@ -188,6 +189,31 @@ struct LeaseStepTests {
             return ["metadata": metadata]
         }
         #expect(Array(world.reachEnd().writes.dropFirst()) == [.suspend(job: world.around.owners[2])])
+    }
+
+    @Test(
+        "the end of the agent's CronJob leaves the Jobs that a person started or keeps, and names the one that blocks it"
+    )
+    func personsJobs() {
+        var world = LeaseWorld(.job)
+        (world.lease.kind, world.around.pods) = (.cronJob, [])
+        world.live["spec"]?["concurrencyPolicy"] = "Forbid"
+        let kept: JSONValue = ["f:metadata": ["f:annotations": ["f:interlock.dev/keep": [:]]]]
+        let jobs = [
+            ("work-30000000", "kube-controller-manager"), ("work-30000001", "kubectl-annotate"), ("by-hand", "x"),
+        ]
+        world.around.owners = jobs.map { name, manager in
+            let metadata: JSONValue = [
+                "name": name.json, "uid": name.json, "managedFields": [["manager": manager.json, "fieldsV1": kept]],
+                "annotations": ["cronjob.kubernetes.io/instantiate": "manual", "interlock.dev/keep": "true"],
+                "ownerReferences": [["uid": "w", "controller": true]],
+            ]
+            return ["metadata": metadata]
+        }
+        #expect(Array(world.reachEnd().writes.dropFirst()) == [.suspend(job: world.around.owners[0])])
+        world.around.owners[0]["spec"] = ["suspend": true]
+        let summary = world.step().lease.summary
+        #expect(summary.contains("Job by-hand does not end") && summary.contains("until Job work-30000000 is resumed"))
     }
 
     @Test("a halt lists all that agents have added: also before a lease, and what Interlock cannot take back")

@@ -135,6 +135,8 @@ package struct GrantMeter: Sendable {
         }
         let late: [WorkloadLease] = leases.filter {
             $0.overdueAt != nil || ($0.postponedUntil != nil && $0.dueAt == nil && $0.endedAt == nil)
+                // A run that a person keeps.
+                || ($0.kind == .cronJob && $0.endedAt != nil && $0.message != nil && running?.contains($0.id) == true)
         }
         status.delay = late.first.map {
             "\($0.title): \($0.summary)" + (late.count > 1 ? ", and \(late.count - 1) more are late" : "")

@@ -74,7 +74,10 @@ extension GateContext {
     /// - Parameter tops: the workloads that count by themselves, whatever owns them.
     func costs(apart tops: Set<WorkloadID>, in namespace: String, since start: Timestamp) -> PodCosts? {
         guard let section = commitments.existing[namespace], !tops.isEmpty else { return nil }
-        let raised: [RaisedWorkload] = tops.map { id in
+        let manualJobs: [WorkloadID] = tops.filter { $0.kind == .cronJob }.flatMap { cronJob in
+            section.workloads.dependents(of: cronJob).filter { $0.kind == .job && !cronJob.hasScheduled($0.name) }
+        }
+        let raised: [RaisedWorkload] = tops.union(manualJobs).map { id in
             var entry = CountedWorkload()
             (entry.kind, entry.name, entry.isCreated) = (id.kind, id.name, true)
             return RaisedWorkload(entry)

@@ -62,6 +62,11 @@ extension LeaseStep {
         let fewest: Int = pods.fewestReplicas(from: Int(clamping: wanted))
         if fewest < live.number(at: "spec", "replicas") {
             rest["replicas"] = fewest.json
+            // Only the replicas that stay are overdue.
+            if fewest > wanted {
+                let added: Int64 = Int64(live.number(at: "spec", "replicas")) - wanted
+                lease.hourly = lease.hourly?.scaled(by: Int64(fewest) - wanted, over: added)
+            }
             patch(live, with: rest)
             noteStop(counts: live.number(at: "spec", "replicas") > earlier.ending.sizes["/replicas"] ?? 0)
         }
@@ -97,7 +102,9 @@ extension LeaseStep {
             // Kueue has suspended the Job, so no patch has removed the annotation.
             let metadata: JSONValue = Self.endedMetadata(of: reading.live ?? [:])
             if metadata["annotations"] != nil, lease.kind != .pod { writes = [.patch(["metadata": metadata])] }
-            return finish()
+            finish()
+            lease.message? += pods.jobRemarks
+            return
         }
         if lease.kind == .pod || sinceStop >= Self.controllerTime {
             let removal = pods.removal

@@ -156,6 +156,7 @@ package struct LeaseStep: Sendable {
             return true
         }
         leave(because: takeover)
+        if earlier.stoppedAt != nil { lease.message? += pods?.jobRemarks ?? "" }
         lease.hourly = lease.hourly ?? reading.costs?.estimates[lease.id]
         return false
     }
