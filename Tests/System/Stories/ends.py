@@ -232,6 +232,8 @@ class EndStory(Team):
 
         self.expect_message("EndOverdue", "USD per hour", seconds=left())
         until("status names the cause and the cost", is_in_status, left(), every=5)
+        why = self.interlock("why", f"{self.plot.kind}/work", check=False)
+        require("its end is overdue" in " ".join(why.split()), f"why says: {why}")
         # A controller that restarts has no report for a moment.
         until("doctor reports it", lambda: "EndOverdue" in self.world.interlock("doctor", check=False), left(), every=5)
         gauge = r'interlock_stuck\{reason="EndOverdue"\} [1-9]'

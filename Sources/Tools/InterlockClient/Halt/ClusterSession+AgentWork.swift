@@ -13,7 +13,7 @@ extension ClusterSession {
 
     /// What agents run that a policy may match.
     package func agentWork(matching match: PolicyMatch) async throws -> [AgentWork] {
-        let list: WorkloadList = try await workloadList()
+        let list: WorkloadList = await measured(try await workloadList())
         var currency: String? = list.leases.lazy.compactMap(\.currency).first
         if currency == nil, !list.entries.isEmpty {
             let books = try await unlessForbidden {
@@ -32,6 +32,22 @@ extension ClusterSession {
             if live.map(work.isForeign) != true { found.append(work) }
         }
         return found
+    }
+
+    /// Replaces the estimates from the admissions with the rates that `status` shows, where the ledger has one for the workload.
+    private func measured(_ list: WorkloadList) async -> WorkloadList {
+        // The estimates are marked as such, so a failed read must not stop an emergency.
+        guard !list.entries.isEmpty, let ledgers = try? await all(SpendLedger.self) else { return list }
+        let running: [RunningCost] = ledgers.filter { $0.spec.policy == nil }.flatMap(\.status.running)
+        let rates = Dictionary(running.map { ([$0.namespace, $0.workload], $0.hourly) }, uniquingKeysWith: +)
+        var result = WorkloadList(
+            list.entries.map { admitted in
+                var entry: CountedWorkload = admitted
+                entry.hourly = rates[[entry.namespace, "\(entry.kind.rawValue)/\(entry.name)"]] ?? entry.hourly
+                return entry
+            })
+        result.leases = list.leases
+        return result
     }
 
     /// Has the controller end workloads during the halt of a policy.

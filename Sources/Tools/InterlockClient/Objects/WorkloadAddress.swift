@@ -51,3 +51,15 @@ package struct WorkloadAddress: Sendable {
         }.sorted { $0.group.lastAt > $1.group.lastAt }
     }
 }
+
+extension ClusterSession {
+    /// Those that Interlock still follows; nil if the user may not read the ledger.
+    ///
+    /// - Parameter namespace: the empty name stands for all.
+    package func leases(of workload: WorkloadAddress, in namespace: String) async throws -> [WorkloadLease]? {
+        try await unlessForbidden { try await workloadList() }?.leases.filter {
+            $0.isFollowed && ["", $0.namespace].contains(namespace)
+                && workload.names($0.kind, $0.name, in: $0.namespace)
+        }
+    }
+}

@@ -159,7 +159,7 @@ package struct OverviewReport {
             let pools: Money? = overview.hourlyCosts.first { $0.currency == currency }?.amount
             return own + (pools.map { ", \(($0 + hourly).text) with the pools" } ?? "")
         }
-        return facts.lines("pods", texts)
+        return facts.lines("pods", texts.map { text in costs.whole.through.map { "\(text), as of \($0)" } ?? text })
     }
 
     private var money: [String] {

@@ -17,6 +17,19 @@ package enum VerdictsReport {
             + [rest > 0 ? ["-o json lists \(NumberText.count(rest, "earlier verdict"))."] : []]).paragraphs
     }
 
+    /// What has become of the ends that the verdicts announce.
+    ///
+    /// - Parameter leases: nil if the user may not read them.
+    package static func lines(of leases: [WorkloadLease]?, on terminal: Terminal) -> [String] {
+        guard let leases else { return ["Reading the state of a lease requires the role interlock-reader.", ""] }
+        return leases.flatMap { lease in
+            terminal.paragraph(
+                "\(lease.namespace)/\(lease.title): \(lease.summary)", style: lease.overdueAt == nil ? .bold : .red) + [
+                    ""
+                ]
+        }
+    }
+
     private static func lines(of entry: RecordedVerdicts.Entry, at now: Timestamp, on terminal: Terminal) -> [String] {
         let group: VerdictGroup = entry.group
         let facts = Facts(terminal: terminal)

@@ -98,7 +98,9 @@ struct WriteVerdict: Sendable {
                 "Interlock: nothing has a lease yet. The annotation applies to your next increase of this workload."
             ]
         }
-        guard plan.cost?.unnoticed != nil else { return [] }
+        // A lease can lower the limits of an autoscaler, but cannot take a new one back.
+        guard plan.cost?.unnoticed != nil, change.verb != .create || write.write.target.kind != .horizontalPodAutoscaler
+        else { return [] }
         let object: String = "\(write.review.resource.plural)/\(write.review.key.name) -n \(write.namespace)"
         let command: String = "kubectl annotate \(object) --overwrite \(InterlockKey.lease)=4h"
         if passes {

@@ -91,10 +91,14 @@ struct WhyCommand: AsyncParsableCommand {
                         "no verdict on \(workload.kind) \(workload.name) is recorded in \(place); the record has the changes that agents and tasks requested, a few seconds after each"
                     ))
             }
+            let leases: [WorkloadLease]? = try await session.leases(of: workload, in: namespace)
             if output.output == .text {
+                output.terminal.lines(VerdictsReport.lines(of: leases, on: output.terminal))
                 output.terminal.lines(VerdictsReport.lines(of: entries, at: .systemNow(), on: output.terminal))
             } else {
-                output.write(["verdicts": .array(entries.map(\.json))] as JSONValue)
+                var document: JSONValue = ["verdicts": .array(entries.map(\.json))]
+                document["leases"] = leases?.json
+                output.write(document)
             }
             guard !latest.hasPassed, latest.outcome != .undecided else { return }
             throw CommandExit(code: latest.outcome == .denied ? .denied : .approvalNeeded, message: nil)
