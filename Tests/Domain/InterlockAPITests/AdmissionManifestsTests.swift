@@ -37,7 +37,7 @@ struct AdmissionManifestsTests {
     func bound() throws {
         let rendered = AdmissionManifests(try Self.shipped()).rendered()
         let policies = rendered.filter { $0["kind"]?.stringValue?.hasSuffix("Policy") == true }
-        #expect(policies.count == 24)
+        #expect(policies.count == 26)
         for policy in policies {
             let name = policy[path: "metadata", "name"]
             // That one protects nothing, and must not block every namespace when the definition of pools is missing.
@@ -76,7 +76,7 @@ struct AdmissionManifestsTests {
     func withoutMutation() throws {
         let manifests = AdmissionManifests(try Self.shipped())
         let without = manifests.rendered(mutation: false)
-        #expect(without.count == 44)
+        #expect(without.count == 48)
         #expect(without == manifests.rendered().filter { $0["kind"]?.stringValue?.hasPrefix("Validating") == true })
     }
 

@@ -173,6 +173,8 @@ def scan(place, _):
         assert not result.stderr, result.stderr
         pools = json.loads(place.kubectl("get", "gpunodepools", "-A", "-o", "json"))["items"]
         sizes = {pool["metadata"]["name"]: pool["status"]["readyReplicas"] for pool in pools}
+        # The node of the grant belongs to no pool.
+        sizes["g6.12xlarge"] = 1
         assert {group["name"]: group["nodes"] for group in json.loads(result.stdout)["groups"]} == sizes
 
 

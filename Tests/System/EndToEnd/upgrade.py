@@ -79,7 +79,9 @@ class Upgrade:
         """In a namespace of its own, because a grant changes the verdicts on its agent's other GPUs."""
         admin, program = cluster.admin, cluster.work / "earlier-interlock"
         admin.run("kubectl", "create", "namespace", LAB)
-        admin.run("kubectl", "apply", "-f", "-", text=admin.run(program, "agent", "onboard", LAB, "-n", LAB, "--enforce"))
+        admin.run(
+            "kubectl", "apply", "-f", "-", text=admin.run(program, "agent", "onboard", LAB, "-n", LAB, "--enforce")
+        )
         binding = ["approvers", "--clusterrole", "interlock-approver", "--group", "platform-approvers"]
         admin.run("kubectl", "create", "rolebinding", *binding, "-n", LAB)
         admin.run("kubectl", "wait", f"agentconfig/{LAB}", "-n", LAB, "--for=condition=Ready", "--timeout=3m")
@@ -116,7 +118,9 @@ class Upgrade:
             "containers": [container | {"resources": {"limits": {"nvidia.com/gpu": 1}}}],
         }
         metadata = {"name": name, "namespace": LAB}
-        self.trainer.create({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": {"template": {"spec": pod}}})
+        self.trainer.create(
+            {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": {"template": {"spec": pod}}}
+        )
         eventually(lambda: expect("the running pods", _running_pods(cluster), pods))
 
     def start_lease(self, cluster: Cluster) -> None:

@@ -34,7 +34,8 @@ class TheftStory(Team):
     def foreign_objects(self):
         places = [("aws-auth", "kube-system"), ("coredns", "kube-system"), ("log-agent", self.name), ("ca", SYSTEM)]
         for name, namespace in places:
-            self.admin.create(item := make("ConfigMap", name, namespace, data={"a": "b"}))
+            labels = {"labels": {"app.kubernetes.io/part-of": "interlock"}}
+            self.admin.create(item := make("ConfigMap", name, namespace, labels, data={"a": "b"}))
             for patch in {"data": {"a": "c"}}, {"metadata": MARKS}:
                 self.expect_refusal("patch", item, "-p", json.dumps(patch))
             self.expect_refusal("delete", item)

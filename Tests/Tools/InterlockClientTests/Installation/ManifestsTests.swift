@@ -32,9 +32,9 @@ struct ManifestsTests {
         let groups = try Manifests.all().map {
             $0["apiVersion"]?.stringValue?.hasPrefix("admissionregistration") == true
         }
-        #expect(groups.count { $0 } == 48)
+        #expect(groups.count { $0 } == 52)
         #expect(Array(groups.suffix(23).prefix(22)) == Array(repeating: true, count: 22))
-        #expect(try Manifests.admissionVariants().map(\.count) == [48, 44])
+        #expect(try Manifests.admissionVariants().map(\.count) == [52, 48])
     }
 
     @Test("other groups of agents are in the admission policies and in the controller's arguments")
