@@ -86,10 +86,13 @@ class GrantStory(EndStory):
         persons["metadata"]["ownerReferences"] = [owner]
         self.person.create(persons)
         self.expect_running()
+        until("the person's Job runs", lambda: self.status(persons).get("ready"))
+        for item in persons, schedule:
+            self.refused(lambda item=item: self.agent.delete(item), "requires approval")
         pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server"))
         pod = make("Pod", pod["metadata"]["name"], self.name)
         self.write(lambda: self.agent.patch(pod, {"metadata": {"labels": {"pod-template-hash": "debug"}}}))
-        for item in owners:
+        for item in [*owners, schedule]:
             self.write(lambda item=item: self.agent.delete(item, propagationPolicy="Orphan"))
         self.revoke(size=4)
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")

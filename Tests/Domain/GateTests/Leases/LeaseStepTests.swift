@@ -175,10 +175,12 @@ struct LeaseStepTests {
         #expect(try ends() == [nil])
     }
 
-    @Test("the end of a CronJob that the agent resumed leaves the owner's Jobs")
-    func ownersJobs() {
+    @Test("the end of a CronJob that the agent resumed leaves the owner's Jobs", arguments: [true, false])
+    func ownersJobs(hasLease: Bool) {
         var world = LeaseWorld(.job)
-        (world.lease.kind, world.lease.ending.isNew, world.lease.duration) = (.cronJob, false, .hours(1))
+        (world.lease.kind, world.lease.ending.isNew, world.lease.duration) = (
+            .cronJob, false, hasLease ? .hours(1) : nil
+        )
         world.around.owners = [(-600, ""), (60, "manual"), (120, "")].map { start, origin in
             let metadata: JSONValue = [
                 "name": .string(origin == "manual" ? "by-hand" : "work-\(30_000_000 + start)"),
@@ -201,6 +203,7 @@ struct LeaseStepTests {
         let kept: JSONValue = ["f:metadata": ["f:annotations": ["f:interlock.dev/keep": [:]]]]
         let jobs = [
             ("work-30000000", "kube-controller-manager"), ("work-30000001", "kubectl-annotate"), ("by-hand", "x"),
+            ("work-20270101", "x"),
         ]
         world.around.owners = jobs.map { name, manager in
             let metadata: JSONValue = [

@@ -241,7 +241,7 @@ final class WorkloadChange: Sendable {
     /// For the plan: `8 → 320 GPUs`.
     var summary: String? {
         if isRestored, before.hasAccelerators, let owner = change.state.owner {
-            return "no GPU is freed, because its \(owner.name) recreates it"
+            return owner == .cronJob ? nil : "no GPU is freed, because its \(owner.name) recreates it"
         }
         guard !isOrphaning, before.hasAccelerators || after.hasAccelerators else { return nil }
         guard after.unknownGPUs == nil else { return "an unknown number of GPUs" }

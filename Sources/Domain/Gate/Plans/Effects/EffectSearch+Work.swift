@@ -61,6 +61,22 @@ extension EffectSearch {
         return new < old
     }
 
+    /// The deletion of a CronJob takes all its Jobs with it, including those of people.
+    mutating func searchOtherJobs() {
+        guard let uid = change.targetUID else { return }
+        let jobs: [JSONValue] = answer(to: .jobs) ?? []
+        let others: [JSONValue] = jobs.filter { job in
+            !job.isFinishedJob && job.owners.contains { $0.uid == uid }
+                && !WorkloadID(.cronJob, change.target).includes(job)
+                && change.state.grantedUIDs?.contains(job.objectUID) != true
+        }
+        if !others.isEmpty {
+            add(
+                .workLost,
+                "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))")
+        }
+    }
+
     /// With the policy `Replace`, the next start of a schedule deletes the Job that still runs.
     mutating func searchCronJob() {
         guard change.after?["concurrencyPolicy"] == "Replace" else { return }

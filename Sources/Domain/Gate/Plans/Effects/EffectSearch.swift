@@ -53,7 +53,7 @@ struct EffectSearch {
         case .service: searchService()
         case .pod: if isDeletion { searchPod() }
         case .job: searchJob()
-        case .cronJob: searchCronJob()
+        case .cronJob: if isDeletion { searchOtherJobs() } else { searchCronJob() }
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()

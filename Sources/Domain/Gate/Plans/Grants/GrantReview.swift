@@ -98,8 +98,9 @@ struct GrantReview {
             }
     }
 
-    /// The work of an own object is the agent's to lose. The volumes of a workload are not.
+    /// The work of an own object is the agent's to lose. The volumes of a workload are not, nor are the Jobs of people.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
+        if change.kind == .cronJob, change.operation == .delete { return !found.isOwnWork }
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown
         return !found.isOwnWork && !isOwnContent && ![.workLost, .accessGained].contains(found.effect.type)
     }

@@ -18,11 +18,15 @@ extension GateContext {
         let running: [WorkloadLease] = commitments.leases.filter {
             $0.namespace == namespace && $0.endedAt == nil && $0.policy == nil
         }
-        let owners: [WorkloadID] = workloads.chain(from: id, ownedBy: workloads.owner(of: id)) { _ in false }
+        let owners: [WorkloadID] = workloads.chain(from: id, ownedBy: workloads.owner(of: id)) {
+            workloads.owner(of: $0)?.includes(named: $0.name) == false
+        }
         guard let parent = running.first(where: { $0.ending.isCreated == true && owners.contains($0.id) }) else {
             return []
         }
-        return (change.isOrphaning ? workloads.dependents(of: id) : [id]).compactMap { heir in
+        let heirs: [WorkloadID] =
+            change.isOrphaning ? workloads.dependents(of: id).filter { id.includes(named: $0.name) } : [id]
+        return heirs.compactMap { heir in
             guard !running.contains(where: { $0.id == heir }), let patch = WorkloadEnding.patch(stopping: heir.kind)
             else { return nil }
             var lease: WorkloadLease = parent

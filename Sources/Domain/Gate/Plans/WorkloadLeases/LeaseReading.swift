@@ -75,7 +75,7 @@ extension GateContext {
     func costs(apart tops: Set<WorkloadID>, in namespace: String, since start: Timestamp) -> PodCosts? {
         guard let section = commitments.existing[namespace], !tops.isEmpty else { return nil }
         let manualJobs: [WorkloadID] = tops.filter { $0.kind == .cronJob }.flatMap { cronJob in
-            section.workloads.dependents(of: cronJob).filter { $0.kind == .job && !cronJob.hasScheduled($0.name) }
+            section.workloads.dependents(of: cronJob).filter { $0.kind == .job && !cronJob.includes(named: $0.name) }
         }
         let raised: [RaisedWorkload] = tops.union(manualJobs).map { id in
             var entry = CountedWorkload()

@@ -43,19 +43,16 @@ struct LeasedPods {
 
     /// Whether a Job of a CronJob was started by hand, is kept, or is the owner's in a CronJob that the agent only resumed.
     private static func isStarted(_ job: JSONValue, outsideOf lease: WorkloadLease, _ queued: [JSONValue]) -> Bool {
-        let writers: [FieldWriter] = FieldWriter.all(of: job)
-        // The agent chooses the annotations that a Job gets from its template, so only a person's count.
-        guard lease.id.hasScheduled(job.objectName),
-            !writers.isSetByPerson(["metadata", "annotations", InterlockKey.keep])
-        else { return true }
+        guard lease.id.includes(job) else { return true }
         let created: Timestamp? = job[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
             Timestamp.init(parsing:))
-        // The end that a budget or a halt orders does not know when the CronJob was resumed.
-        let isOlder: Bool =
-            lease.duration != nil && created.map { $0 + WorkloadList.writeTime < lease.from ?? $0 } ?? false
-        if lease.ending.isNew == false, isOlder { return true }
+        // The end that a budget or a halt orders knows only the agent's last write.
+        let resumed: Timestamp? = lease.duration != nil ? lease.from : lease.ending.knownAt
+        if lease.ending.isNew == false, let created, let resumed, created + WorkloadList.writeTime < resumed {
+            return true
+        }
         guard let time = lease.stoppedAt else { return false }
-        return writers.isSetByPerson(["spec", "suspend"], after: time)
+        return FieldWriter.all(of: job).isSetByPerson(["spec", "suspend"], after: time)
             || queued.contains { $0.controllerUID == job.objectUID && $0.isRequeuedByPerson }
     }
 
@@ -67,7 +64,9 @@ struct LeasedPods {
         var remarks: String = spared.prefix(3).map { "; Job \($0.objectName) does not end with it" }.joined()
         // Kubernetes counts a suspended Job as active. Deleting it would lose work that can be resumed.
         if live[path: "spec", "concurrencyPolicy"] == "Forbid",
-            let job = open.first(where: { $0[path: "spec", "suspend"] == true && lease.id.hasScheduled($0.objectName) })
+            let job = open.first(where: {
+                $0[path: "spec", "suspend"] == true && lease.id.includes(named: $0.objectName)
+            })
         {
             remarks += "; it starts no further run until Job \(job.objectName) is resumed or deleted"
         }
@@ -165,13 +164,6 @@ struct LeasedPods {
         let sizes: [Int] = lease.kind == .statefulSet ? pods.map { position(of: $0) + 1 }.sorted() : [need.pods]
         return min(replicas, sizes.first { serving(at: $0) >= need.pods } ?? replicas)
     }
-}
-
-extension WorkloadID {
-    /// Whether this CronJob has started one of its Jobs. Any other is a person's, or an agent's with a verdict and an end of its own.
-    ///
-    /// Kubernetes names a run after its minute since 1970. Unlike an annotation, no later write can change that.
-    func hasScheduled(_ job: String) -> Bool { job.wholeMatch(of: /(.+)-[0-9]{8}/)?.1 == name[...] }
 }
 
 extension JSONValue {

@@ -34,7 +34,9 @@ extension WriteJudge {
         var top: JSONValue = stored
         // The pods and Jobs that a workload has made end with it, so they can be entered and deleted, but get no own lease.
         for _ in 0..<3 where [.connect, .delete].contains(write.write.verb) && !grant.owns(top) {
-            guard let owner = try await controller(of: top, in: write.namespace) else { return nil }
+            guard let owner = try await controller(of: top, in: write.namespace),
+                WorkloadID(ChangeTarget(ofManifest: owner).kind, PodView(owner).name).includes(top)
+            else { return nil }
             top = owner
         }
         let uid: String? = top[path: "metadata", "uid"]?.stringValue
