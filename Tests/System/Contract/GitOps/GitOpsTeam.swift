@@ -53,6 +53,12 @@ final class GitOpsTeam {
             try await sandbox.server.isAllowed(
                 "carol", groups: [], "update", GPUNodePool.kind, namespace: sandbox.namespace)
         }
+        // Tasks change the settings, so the admin opens the ConfigMaps of this namespace.
+        try await sandbox.bind("interlock-delivery", toUser: ContractServer.controllerUser)
+        try await eventually("the role of the controller to be in force") {
+            try await sandbox.server.isAllowed(
+                ContractServer.controllerUser, groups: [], "patch", .configMap, namespace: sandbox.namespace)
+        }
         var book = PriceBook.make(sandbox.name("prices"), gpuClass: fixture.gpuClass)
         var facts = InstanceTypeFacts()
         (facts.name, facts.gpuClass, facts.gpus, facts.gpuName) = (fixture.instanceType, fixture.gpuClass, 8, "h100")
