@@ -433,7 +433,7 @@ chart_labels() {
     same part-of interlock "$(of_kind '[A-Za-z]*' '{.metadata.labels.app\.kubernetes\.io/part-of}.' <"$work/all.yaml" | sort -u | sed 's/\.$//')"
     same pods "interlock interlock-console interlock-kueue interlock-mcp" \
         "$(of_kind Deployment '{.spec.template.metadata.labels.app\.kubernetes\.io/name}' <"$work/all.yaml" | sort | xargs)"
-    same "accounts with rights" "interlock interlock-kueue" \
+    same "accounts with rights" "interlock interlock-delivery interlock-ending interlock-kueue" \
         "$(of_kind '[A-Za-z]*RoleBinding' '{.subjects[*].name}' <"$work/all.yaml" | sort -u | xargs)"
 }
 
