@@ -98,6 +98,24 @@ class GrantStory(EndStory):
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
         require(self.observer.running(self.name, "persons"), "a person's run of the CronJob was stopped")
 
+    def second_try(self):
+        """A quota rejects a creation after Interlock has allowed it, so the stored Job has another UID."""
+        quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"count/jobs.batch": "0"}}))
+        until("the quota is in force", lambda: self.status(quota).get("used"))
+        self.begin(gpus=8)
+        job = self.named("Job", "train")
+        self.refused(lambda: self.agent.create(job), "exceeded quota")
+        self.admin.delete(quota)
+
+        def is_created():
+            try:
+                return self.passes(job)
+            except Refusal as refusal:
+                require("quota" in str(refusal), str(refusal))
+
+        until("the Job is created", is_created, every=2)
+        self.revoke(size=1)
+
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)
         self.begin(gpus=2)

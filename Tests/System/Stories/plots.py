@@ -55,6 +55,7 @@ NAMED = {
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),
+    "second-try": Plot("grant", "second-try"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
 }

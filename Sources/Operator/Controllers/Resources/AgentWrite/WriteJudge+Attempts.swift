@@ -12,9 +12,34 @@ extension WriteJudge {
         let sent: SentWrite? = write.review.isDryRun ? nil : write.review.sentWrite(write.write)
         for earlier in context.pendingWrites.writes(to: write.targetKey)
         where try await earlier.makeWay(for: sent, by: write.review.user) {
+            if write.write.verb == .create { try await forgetUID(ofCreation: write) }
             return earlier
         }
         return nil
+    }
+
+    /// Each attempt at a creation has another UID, and either can be stored. With the UID of the first, the lease would take the
+    /// workload for somebody else's, and never end it. Without one, it adopts the workload that has the admitted containers.
+    private func forgetUID(ofCreation write: AgentWrite) async throws {
+        func isTarget(_ namespace: String, _ kind: TargetKind, _ name: String) -> Bool {
+            namespace == write.namespace && kind == write.write.target.kind && name == write.review.key.name
+        }
+        // If the name is taken, this attempt fails, and that workload must not be adopted.
+        let target = ResourceReference(kind: write.target.kind, key: write.review.key)
+        guard try await context.client.get(target) == nil else { return }
+        try await pipeline.ledgers.updateWorkloads { list in
+            guard var status = context.cluster.workloadLedger.current?.status else { return }
+            for (index, lease) in status.leases.enumerated()
+            where isTarget(lease.namespace, lease.kind, lease.name) && lease.from == nil && lease.endedAt == nil {
+                status.leases[index].uid = nil
+                status.leases[index].pendingUntil = context.now().withoutFraction + WorkloadList.writeTime
+            }
+            for (index, entry) in status.workloads.enumerated()
+            where isTarget(entry.namespace, entry.kind, entry.name) && entry.endedAt == nil {
+                status.workloads[index].uid = nil
+            }
+            list = WorkloadList(status)
+        }
     }
 
     /// Records a refusal at once, and a write that passes when the API server has stored it.
