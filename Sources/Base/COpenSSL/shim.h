@@ -12,6 +12,12 @@
 #include <openssl/x509.h>
 #include <openssl/x509v3.h>
 
+/// By default, OpenSSL frees its state in an exit handler, which crashes a process whose other threads still use it or are just
+/// ending. Only the first call into OpenSSL can turn that off, and libcurl calls it too, so this runs before `main`.
+__attribute__((constructor)) static void il_keep_state_at_exit(void) {
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, NULL);
+}
+
 // Functions in place of what OpenSSL has as macros, which Swift does not see.
 
 static inline int il_set_minimum_tls_1_2(SSL_CTX *context) {

@@ -8,6 +8,8 @@ public final class TLSContext: @unchecked Sendable {
     let isServer: Bool
 
     private init(isServer: Bool) throws(TLSError) {
+        // It has run before `main`, but Swift compiles a function of a header only if something calls it.
+        il_keep_state_at_exit()
         guard let pointer = SSL_CTX_new(isServer ? TLS_server_method() : TLS_client_method()) else {
             throw .last("library")
         }
