@@ -46,7 +46,11 @@ class ReleaseStory(Team):
         if not self.is_audit:
             task = re.search(r"interlock wait (helm-\S+)", text)
             require(task, f"helm {arguments[0]} made no request: {text}")
-            self.admit(make("AgentTask", task[1], self.name))
+            request = self.admin.get(make("AgentTask", task[1], self.name))
+            # A restart forgets that an earlier approval includes the hook, so each request must have it.
+            targets = [write["target"]["name"] for write in request["spec"]["writes"]]
+            require("hook" in targets, f"the request of helm {arguments[0]} has only {targets}")
+            self.admit(request)
             text = self.helm(*arguments)
         require(words in text, f"helm {arguments[0]}: {text}")
 

@@ -109,14 +109,8 @@ extension WriteJudge {
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
         if verdict.passes { return nil }
-        if verdict.outcome == .approvalNeeded {
-            let rest: [ObjectWrite] = writes.filter {
-                approvedCommand(including: $0, of: whole, changes: whole.request.changes) == nil
-            }
-            if rest.count < writes.count {
-                return try await refusal(
-                    of: try await request(for: rest, command, sentWith: record), command, sentWith: record)
-            }
+        if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, command, sentWith: record) {
+            return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
             verdict = try await askForApproval(of: whole, verdict, existing: earlier)
@@ -131,6 +125,22 @@ extension WriteJudge {
                 at: context.now())
         }
         return verdict
+    }
+
+    /// Whether the approval of an earlier command includes some of the writes, and the others need no new one.
+    ///
+    /// Otherwise, the request lists all writes. The earlier approval can expire, or be forgotten in a restart, before a person answers.
+    private func passesWithEarlierApproval(
+        _ whole: AgentWrite, _ command: HelmRelease.Command, sentWith record: AgentWrite
+    )
+        async throws -> Bool
+    {
+        let others: [ObjectWrite] = whole.parts.filter {
+            approvedCommand(including: $0, of: whole, changes: whole.request.changes) == nil
+        }
+        guard !others.isEmpty, others.count < whole.parts.count else { return others.isEmpty }
+        let rest: AgentWrite = try await request(for: others, command, sentWith: record)
+        return try await openTask(forAllOf: rest)?.status.phase == .applying || preview(rest).passes
     }
 
     /// The open task that has all these writes, and has allowed none of them yet.
