@@ -13681,6 +13681,10 @@ spec:
                           description: Only a write after this time can be a takeover.
                           type: string
                           format: date-time
+                        resumedAt:
+                          description: When an agent resumed the workload of somebody else.
+                          type: string
+                          format: date-time
                         disguised:
                           description: Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over.
                           type: boolean
@@ -13747,6 +13751,12 @@ spec:
                     uid:
                       description: UID of the workload. Omitted until a workload that a task creates has been read.
                       type: string
+                    earlierUIDs:
+                      description: UIDs of earlier attempts to create the workload, until it has been read.
+                      type: array
+                      items:
+                        type: string
+                      x-kubernetes-list-type: atomic
                     agent:
                       description: Agent that requested the change.
                       type: string
@@ -13802,6 +13812,10 @@ spec:
                             format: int64
                         knownAt:
                           description: Only a write after this time can be a takeover.
+                          type: string
+                          format: date-time
+                        resumedAt:
+                          description: When an agent resumed the workload of somebody else.
                           type: string
                           format: date-time
                         disguised:

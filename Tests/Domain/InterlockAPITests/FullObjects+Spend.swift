@@ -69,7 +69,7 @@ extension FullObjects {
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
              observed: true, created: true, waiting: true, user: bot, uid: u, released: true, ownReplicas: 3, agentReplicas: 1,
-             ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", disguised: true},
+             ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", resumedAt: "2026-11-21T10:08:59Z", disguised: true},
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
              endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",
              minimum: true}], reservedUntil: "2026-11-21T10:09:44Z", minHourly: "20"}
@@ -83,7 +83,7 @@ extension FullObjects {
           teams: {ns: search}
           leases:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, uid: u, agent: a, user: bot, task: t, endsWithTask: true,
-             grant: g, nodes: {selection: s, hourly: "1", nodeHourly: "8", overrun: "2"}, writer: t, queued: true, held: true, policy: p, ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", disguised: true}, duration: 4h, lastingShare: 400,
+             earlierUIDs: [e], grant: g, nodes: {selection: s, hourly: "1", nodeHourly: "8", overrun: "2"}, writer: t, queued: true, held: true, policy: p, ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", resumedAt: "2026-11-21T10:08:59Z", disguised: true}, duration: 4h, lastingShare: 400,
              size: {gpus: 1, milliCPUs: 2, memoryMiB: 3, pods: 4}, version: "7", pendingUntil: "2026-11-21T10:08:59Z", from: "2026-11-21T10:08:59Z",
              until: "2026-11-21T10:08:59Z", confirmedAt: "2026-11-21T10:08:59Z", noticeAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:08:59Z",
              postponedUntil: "2026-11-21T10:08:59Z", dueAt: "2026-11-21T10:08:59Z", stoppedAt: "2026-11-21T10:08:59Z", overdueAt: "2026-11-21T10:08:59Z",

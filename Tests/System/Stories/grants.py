@@ -103,18 +103,22 @@ class GrantStory(EndStory):
         quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"count/jobs.batch": "0"}}))
         until("the quota is in force", lambda: self.status(quota).get("used"))
         self.begin(gpus=8)
-        job = self.named("Job", "train")
-        self.refused(lambda: self.agent.create(job), "exceeded quota")
+        job, persons = self.named("Job", "train"), self.workload("Job", "persons", size=1)
+        for item in job, persons, persons:
+            self.refused(lambda item=item: self.agent.create(item), "exceeded quota")
         self.admin.delete(quota)
 
-        def is_created():
+        def is_created(create, item):
             try:
-                return self.passes(job)
+                return create(item)
             except Refusal as refusal:
                 require("quota" in str(refusal), str(refusal))
 
-        until("the Job is created", is_created, every=2)
+        until("the Job is created", lambda: is_created(self.passes, job), every=2)
+        until("a person creates what the agent could not", lambda: is_created(self.person.create, persons), every=2)
+        until("the person's Job runs", lambda: self.status(persons).get("ready"))
         self.revoke(size=1)
+        require(not self.admin.get(persons)["spec"]["suspend"], "the person's Job was stopped")
 
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)

@@ -7,12 +7,14 @@ import KubeCore
 package struct WorkloadLease: SchemaObject {
     /// The most that have not ended.
     package static let maximumKept: Int = 500
+    package static let maximumEarlierUIDs: Int = 16
 
     package var namespace: String = ""
     package var kind: TargetKind = .job
     package var apiVersion: String = ""
     package var name: String = ""
     package var uid: String?
+    package var earlierUIDs: [String] = []
     package var agent: String?
     package var user: String?
     package var task: String?
@@ -62,6 +64,9 @@ package struct WorkloadLease: SchemaObject {
         .required("apiVersion", \.apiVersion, "API version of the workload."),
         .required("name", \.name, "Name of the workload."),
         .optional("uid", \.uid, "UID of the workload. Omitted until a workload that a task creates has been read."),
+        .collection(
+            "earlierUIDs", \.earlierUIDs, "UIDs of earlier attempts to create the workload, until it has been read.",
+            .atomicItems),
         .optional("agent", \.agent, "Agent that requested the change."),
         .optional("user", \.user, "User who requested it."),
         .optional("task", \.task, "Task that writes the workload, or that has its grant."),
@@ -117,6 +122,7 @@ package struct WorkloadEnding: SchemaObject {
     package var marks: [String] = []
     package var sizes: [String: Int] = [:]
     package var knownAt: Timestamp?
+    package var resumedAt: Timestamp?
     package var isDisguised: Bool?
 
     package init() {}
@@ -132,6 +138,7 @@ package struct WorkloadEnding: SchemaObject {
             "marks", \.marks, "Digests of the containers that agents and controllers have given it.", .atomicItems),
         .collection("sizes", \.sizes, "Its last known sizes, by their paths in the spec."),
         .optional("knownAt", \.knownAt, "Only a write after this time can be a takeover."),
+        .optional("resumedAt", \.resumedAt, "When an agent resumed the workload of somebody else."),
         .optional(
             "disguised", \.isDisguised,
             "Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over."

@@ -190,7 +190,24 @@ struct LeaseStepTests {
             ]
             return ["metadata": metadata]
         }
+        // A later write of the agent does not make the runs in between the owner's.
+        world.lease.ending.note(world.live["spec"], at: world.now + .seconds(900))
         #expect(Array(world.reachEnd().writes.dropFirst()) == [.suspend(job: world.around.owners[2])])
+    }
+
+    @Test(
+        "a repeated creation ends whichever attempt is stored, but not an equal workload of a person",
+        arguments: ["w", "second", "third", "persons"])
+    func repeatedCreation(stored: String) {
+        var world = LeaseWorld()
+        world.lease.from = nil
+        var leases = [world.lease]
+        leases.moveCreation(from: "w", to: "second", at: world.now)
+        leases.moveCreation(from: "second", to: "third", at: world.now)
+        world.lease = leases[0]
+        world.live["metadata"]?["uid"] = stored.json
+        world.reachEnd()
+        #expect(world.replicas == (stored == "persons" ? 4 : 0))
     }
 
     @Test(

@@ -66,6 +66,11 @@ extension GrantStatus {
         unleased.append(uid)
     }
 
+    /// Notes that another attempt at a creation, which has its own UID, takes the place of an earlier one.
+    package mutating func moveCreation(from old: String, to new: String) {
+        if let title = objects.removeValue(forKey: old) { objects[new] = title }
+    }
+
     /// Notes a write that the grant allows.
     ///
     /// - Parameter name: of the object, after the API server has generated it.

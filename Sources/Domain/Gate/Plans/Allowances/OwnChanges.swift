@@ -87,6 +87,16 @@ struct OwnChanges {
     }
 }
 
+extension History {
+    /// Lets the agent revert a creation whose stored attempt has another UID than the one that was judged.
+    mutating func moveCreation(from old: String, to new: String) {
+        guard var step = steps.first(where: { $0.isOwnChange && $0.name == "created \(old)" }) else { return }
+        self = filter { !$0.isOwnChange || $0.name != step.name }
+        step.name = "created \(new)"
+        record([step])
+    }
+}
+
 extension History.Step {
     var isOwnCreation: Bool { isOwnChange && name?.hasPrefix("changed ") == false }
 }

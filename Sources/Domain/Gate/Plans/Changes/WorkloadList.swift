@@ -182,6 +182,13 @@ public struct WorkloadList: Sendable, Hashable {
         }
     }
 
+    /// Notes that another attempt at a creation, which has its own UID, takes the place of an earlier one.
+    package mutating func moveCreation(from old: String, to new: String, at now: Timestamp) {
+        leases.moveCreation(from: old, to: new, at: now)
+        operations.history.moveCreation(from: old, to: new)
+        for index in entries.indices where entries[index].uid == old { entries[index].uid = new }
+    }
+
     /// Ends the reservations that their workloads show by now, and the entries of workloads that are gone.
     package mutating func settle(in namespace: String?, _ snapshot: Snapshot) {
         let context: GateContext = snapshot.context

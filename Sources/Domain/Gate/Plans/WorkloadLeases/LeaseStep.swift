@@ -42,7 +42,9 @@ package struct LeaseStep: Sendable {
     package init(_ earlier: WorkloadLease, _ reading: LeaseReading, term outer: Term?, at now: Timestamp) {
         self.init(earlier, at: now)
         let isPending: Bool = lease.pendingUntil.map { now < $0 } ?? false
-        guard let live = reading.live, lease.uid == nil || lease.uid == live.objectUID else {
+        guard let live = reading.live,
+            lease.uid == nil || lease.uid == live.objectUID || lease.isWaiting(forUID: live.objectUID)
+        else {
             guard lease.from != nil || !isPending else { return }
             // Another object has the name, so the creation has failed.
             if lease.from == nil, reading.live != nil { lease.isForeign = true }
@@ -73,6 +75,7 @@ package struct LeaseStep: Sendable {
             return
         }
         lease.uid = live.objectUID
+        lease.earlierUIDs = []
         lease.from = lease.from ?? start
         lease.until = lease.until ?? lease.duration.map { start + $0.duration }
         if hasFinished(live) {

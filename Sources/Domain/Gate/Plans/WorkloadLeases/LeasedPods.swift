@@ -44,11 +44,11 @@ struct LeasedPods {
     /// Whether a Job of a CronJob was started by hand, is kept, or is the owner's in a CronJob that the agent only resumed.
     private static func isStarted(_ job: JSONValue, outsideOf lease: WorkloadLease, _ queued: [JSONValue]) -> Bool {
         guard lease.id.includes(job) else { return true }
-        let created: Timestamp? = job[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(
-            Timestamp.init(parsing:))
-        // The end that a budget or a halt orders knows only the agent's last write.
-        let resumed: Timestamp? = lease.duration != nil ? lease.from : lease.ending.knownAt
-        if lease.ending.isNew == false, let created, let resumed, created + WorkloadList.writeTime < resumed {
+        // The end that a budget or a halt orders begins later than the agent's resumption.
+        let resumed: Timestamp? = lease.duration != nil ? lease.from : lease.ending.resumedAt ?? lease.ending.knownAt
+        if lease.ending.isNew == false, let created = PodView(job).createdAt, let resumed,
+            created + WorkloadList.writeTime < resumed
+        {
             return true
         }
         guard let time = lease.stoppedAt else { return false }

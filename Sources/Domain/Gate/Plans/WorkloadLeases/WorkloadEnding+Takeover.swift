@@ -33,6 +33,7 @@ extension WorkloadEnding {
     /// Notes a state that an agent's change may leave. The earlier ones stay, because the write may be lost.
     mutating func note(_ spec: JSONValue?, at now: Timestamp, isFirst: Bool = false) {
         sizes.merge(measuredSizes(of: spec), uniquingKeysWith: max)
+        if isNew == false { resumedAt = resumedAt ?? knownAt ?? now.withoutFraction }
         knownAt = now.withoutFraction
         guard isFirst || !marks.isEmpty, !marks.contains(mark(of: spec)) else { return }
         // Dropping a single mark could make an agent's own state look like a takeover, so this gives up on all of them.

@@ -72,6 +72,18 @@ extension [WorkloadLease] {
         }
     }
 
+    /// The lease keeps the earlier UIDs, so that it finds its workload even if the leader changes before the outcome is known.
+    mutating func moveCreation(from old: String, to new: String, at now: Timestamp) {
+        // Attempts that were judged at the same time have a lease each.
+        guard !contains(where: { $0.uid == new }),
+            let index = firstIndex(where: { $0.isWaiting(forUID: old) })
+        else { return }
+        self[index].earlierUIDs = (self[index].earlierUIDs + [self[index].uid ?? old]).filter { $0 != new }
+            .suffix(WorkloadLease.maximumEarlierUIDs)
+        self[index].uid = new
+        self[index].pendingUntil = now.withoutFraction + WorkloadList.writeTime
+    }
+
     /// Removes ended entries. That of a grant stays until the grant has counted its pods.
     package mutating func forget(at now: Timestamp, isCounted: (WorkloadLease) -> Bool) {
         removeAll { lease in
@@ -99,6 +111,11 @@ extension WorkloadLease {
         uid = change.targetUID ?? change.state.newUID
         agent = request.agent?.name ?? request.task?[path: "spec", "agent"]?.stringValue
         user = request.requester
+    }
+
+    /// Whether its workload has not been seen yet, and an attempt to create it had this UID.
+    func isWaiting(forUID attempt: String) -> Bool {
+        from == nil && endedAt == nil && (uid == attempt || earlierUIDs.contains(attempt))
     }
 
     /// Whether the same creation is admitted again, as after a conflict or an edit of its task.

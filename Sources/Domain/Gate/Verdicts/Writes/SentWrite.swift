@@ -29,6 +29,9 @@ package struct SentWrite: Sendable {
         uids = Set([(write.stored ?? result)?[path: "metadata", "uid"]?.stringValue].compactMap(\.self))
     }
 
+    /// The UID that the API server gave the object of this attempt; nil unless it is a creation.
+    package var createdUID: String? { write.verb == .create ? result?[path: "metadata", "uid"]?.stringValue : nil }
+
     /// Joins an attempt that asks for the same, if the API server can store at most one of the two.
     package mutating func join(_ other: SentWrite) -> Bool {
         guard attempt == other.attempt, write.verb == other.write.verb, write.after == other.write.after,

@@ -12,34 +12,9 @@ extension WriteJudge {
         let sent: SentWrite? = write.review.isDryRun ? nil : write.review.sentWrite(write.write)
         for earlier in context.pendingWrites.writes(to: write.targetKey)
         where try await earlier.makeWay(for: sent, by: write.review.user) {
-            if write.write.verb == .create { try await forgetUID(ofCreation: write) }
             return earlier
         }
         return nil
-    }
-
-    /// Each attempt at a creation has another UID, and either can be stored. With the UID of the first, the lease would take the
-    /// workload for somebody else's, and never end it. Without one, it adopts the workload that has the admitted containers.
-    private func forgetUID(ofCreation write: AgentWrite) async throws {
-        func isTarget(_ namespace: String, _ kind: TargetKind, _ name: String) -> Bool {
-            namespace == write.namespace && kind == write.write.target.kind && name == write.review.key.name
-        }
-        // If the name is taken, this attempt fails, and that workload must not be adopted.
-        let target = ResourceReference(kind: write.target.kind, key: write.review.key)
-        guard try await context.client.get(target) == nil else { return }
-        try await pipeline.ledgers.updateWorkloads { list in
-            guard var status = context.cluster.workloadLedger.current?.status else { return }
-            for (index, lease) in status.leases.enumerated()
-            where isTarget(lease.namespace, lease.kind, lease.name) && lease.from == nil && lease.endedAt == nil {
-                status.leases[index].uid = nil
-                status.leases[index].pendingUntil = context.now().withoutFraction + WorkloadList.writeTime
-            }
-            for (index, entry) in status.workloads.enumerated()
-            where isTarget(entry.namespace, entry.kind, entry.name) && entry.endedAt == nil {
-                status.workloads[index].uid = nil
-            }
-            list = WorkloadList(status)
-        }
     }
 
     /// Records a refusal at once, and a write that passes when the API server has stored it.
@@ -59,12 +34,25 @@ extension WriteJudge {
             settle: { outcome in
                 if outcome == .lost { try await pipeline.ledgers.release(verdict.hold) }
                 if let task { try await settleStep(of: task, holding: sent.attempt, of: write, as: outcome) }
-            }, now: context.now)
+            }, move: { try await moveCreation(of: write, from: $0, to: $1, grant: verdict.grant) }, now: context.now)
         let pending = PendingWrite(
             sent, to: write.targetKey, by: write.review.user, task: task, warnings: answer.warnings, actions)
         // Two equal requests that were judged at the same time both hold a rate, but only one of them can be stored.
         for earlier in context.pendingWrites.add(pending) where await earlier.isAttempt(sent, by: write.review.user) {
             await pending.giveUp()
+        }
+    }
+
+    private func moveCreation(of write: AgentWrite, from old: String, to new: String, grant: String?) async throws {
+        try await pipeline.ledgers.updateWorkloads { $0.moveCreation(from: old, to: new, at: context.now()) }
+        guard let key = grant.map({ ObjectKey(namespace: write.namespace, name: $0) }),
+            let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key))
+        else { return }
+        let task = try AgentTask(json: json)
+        var status: AgentTaskStatus = task.status
+        status.grant?.moveCreation(from: old, to: new)
+        guard try await context.write(status, of: task) != .outdated else {
+            throw ControllerError.outdatedRead("AgentTask \(key)")
         }
     }
 

@@ -13,6 +13,8 @@ actor PendingWrite {
         var record: @Sendable (AttemptOutcome) -> Void
         /// Uses up what the attempt holds, or gives it back. It is called until it succeeds.
         var settle: @Sendable (AttemptOutcome) async throws -> Void
+        /// Moves what was recorded about a creation from the UID of one attempt to that of another.
+        var move: @Sendable (_ old: String, _ new: String) async throws -> Void
         var now: @Sendable () -> Timestamp
     }
 
@@ -31,6 +33,8 @@ actor PendingWrite {
     private let lock: AsyncLock = AsyncLock()
     private let start: Timestamp
     private var sent: SentWrite
+    /// Of a creation: the UID under which it is recorded.
+    private var recordedUID: String?
     private var latestTry: Timestamp
     private var latestReading: ContinuousClock.Instant = .now
     private var isWatched: Bool = true
@@ -46,6 +50,7 @@ actor PendingWrite {
         self.task = task
         self.warnings = warnings
         self.actions = actions
+        recordedUID = sent.createdUID
         start = actions.now()
         latestTry = start
     }
@@ -59,7 +64,10 @@ actor PendingWrite {
             try await advance()
             guard outcome == .open, requester == user, let other, sent.join(other) else { return false }
             latestTry = actions.now()
-            if latestTry - start < Self.sharingTime { return true }
+            if latestTry - start < Self.sharingTime {
+                try await moveCreation(to: other.createdUID)
+                return true
+            }
             conclude(.lost)
             try await advance()
             return false
@@ -111,7 +119,16 @@ actor PendingWrite {
         }
         isWatched = isWatched && .now - latestReading <= Self.longestGap
         latestReading = .now
-        return sent.outcome(seeing: live, isLate: isLate, isWatched: isWatched)
+        let found: AttemptOutcome = sent.outcome(seeing: live, isLate: isLate, isWatched: isWatched)
+        if found == .stored { try await moveCreation(to: live?[path: "metadata", "uid"]?.stringValue) }
+        return found
+    }
+
+    /// Each attempt at a creation has another UID. The latest is usually the one that is stored, but an earlier one can win.
+    private func moveCreation(to uid: String?) async throws {
+        guard let old = recordedUID, let uid, uid != old else { return }
+        try await actions.move(old, uid)
+        recordedUID = uid
     }
 
     private func conclude(_ found: AttemptOutcome) {
