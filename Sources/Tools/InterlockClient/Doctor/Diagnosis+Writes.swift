@@ -56,9 +56,13 @@ extension Diagnosis {
         let webhooks = configuration?["webhooks"]?.arrayValue ?? []
         return WriteWebhook.secret(in: configuration) != nil && webhooks.contains { $0["failurePolicy"] == "Fail" }
             && webhooks.allSatisfy {
-                // The embedded API server also names its own agent.
-                let accepted: [[String]] = [groups, groups + [AdmissionManifests.group(ofUser: "agent-bot")]]
                 let found: JSONValue? = $0["matchConditions"]?[0]?["expression"]
+                // The embedded API server, which has no Service, also names its own agents.
+                let isEmbedded: Bool = $0[path: "clientConfig", "url"] != nil
+                let users: [String] = (found?.stringValue ?? "").split(separator: "'").map(String.init).filter {
+                    AdmissionManifests.user(ofGroup: $0)?.isEmpty == false && !groups.contains($0)
+                }
+                let accepted: [[String]] = isEmbedded ? [groups, groups + users] : [groups]
                 // The configuration of version 0.3.0 has no probe.
                 return accepted.contains {
                     found == WebhookManifests.condition(for: $0)

@@ -46,4 +46,14 @@ struct WebhookManifestsTests {
         #expect(WebhookManifests.keepingTrust(of: installed, in: shipped) == installed)
         #expect(WebhookManifests.keepingTrust(of: nil, in: shipped) == shipped)
     }
+
+    @Test("doctor accepts an embedded API server that also guards its own agents, but not one that lacks a group")
+    func embedded() throws {
+        let url = "https://127.0.0.1:1" + WriteWebhook.proofPath + WriteWebhook.newSecret()
+        let configuration = try WebhookManifests(namespace: "platform")
+            .writes(of: ["bots"] + ["agent-bot", "tuner"].map(AdmissionManifests.group(ofUser:)))
+            .changingWebhooks { $0.merging(patch: ["clientConfig": ["service": .null, "url": .string(url)]]) }
+        #expect(Diagnosis.isGuarding(configuration, groups: ["bots"]))
+        #expect(!Diagnosis.isGuarding(configuration, groups: ["bots", "others"]))
+    }
 }
