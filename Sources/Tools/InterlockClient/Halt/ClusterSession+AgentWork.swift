@@ -37,8 +37,7 @@ extension ClusterSession {
     /// Replaces the estimates from the admissions with the rates that `status` shows, where the ledger has one for the workload.
     private func measured(_ list: WorkloadList) async -> WorkloadList {
         // The estimates are marked as such, so a failed read must not stop an emergency.
-        guard !list.entries.isEmpty, let ledgers = try? await all(SpendLedger.self) else { return list }
-        let running: [RunningCost] = ledgers.filter { $0.spec.policy == nil }.flatMap(\.status.running)
+        guard !list.entries.isEmpty, let running = try? await runningCosts() else { return list }
         let rates = Dictionary(running.map { ([$0.namespace, $0.workload], $0.hourly) }, uniquingKeysWith: +)
         var result = WorkloadList(
             list.entries.map { admitted in
@@ -48,6 +47,24 @@ extension ClusterSession {
             })
         result.leases = list.leases
         return result
+    }
+
+    /// From the cluster-wide ledger that counted last. Each budget and each month has a large ledger too, so only the names are listed.
+    private func runningCosts() async throws -> [RunningCost] {
+        let options = ListOptions(content: .metadata, dropsManagedFields: true)
+        let names: [String] = try await client.listAll(SpendLedger.kind, options: options).objects.map {
+            ObjectKey(of: $0).name
+        }
+        var latest: SpendLedgerStatus?
+        for name in names.filter({ $0.hasPrefix("interlock-all-") }).sorted(by: >) {
+            guard
+                let ledger = try await find(SpendLedger.kind, namespace: nil, name: name).map(SpendLedger.init(json:)),
+                ledger.spec.policy == nil, let through = ledger.status.through
+            else { continue }
+            guard through > latest?.through ?? Timestamp(seconds: 0) else { break }
+            latest = ledger.status
+        }
+        return latest?.running ?? []
     }
 
     /// Has the controller end workloads during the halt of a policy.
