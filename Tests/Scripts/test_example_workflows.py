@@ -1,4 +1,4 @@
-"""The step of the example workflows that builds kustomize overlays."""
+"""The step of the example workflows that finds the manifests, or builds them with kustomize."""
 
 import re
 
@@ -20,3 +20,12 @@ class Overlays(ProjectTest):
                     (0, ["a/kept", "a/new", ".base/a/kept", ".base/a/old"]),
                 )
                 self.assertNotEqual(self.shell(script, KUSTOMIZATIONS="a/kept a/nwe")[0], 0)
+
+    def test_a_misspelled_directory_does_not_pass_for_an_empty_one(self):
+        self.write("new/web.yaml", "")
+        self.write(".base/old/web.yaml", "")
+        for workflow in "github/interlock-check.yml", "gitlab/interlock.gitlab-ci.yml":
+            text = (ROOT / "examples/ci" / workflow).read_text()
+            step = re.search(r'if \[ -n "\$KUSTOMIZATIONS".*?mkdir -p [^\n]*', text, re.S)[0]
+            statuses = [self.shell(step, KUSTOMIZATIONS="", MANIFESTS=name)[0] for name in ("new", "old", "nwe")]
+            self.assertEqual(statuses, [0, 0, 1], workflow)

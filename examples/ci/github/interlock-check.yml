@@ -53,6 +53,7 @@ jobs:
               if [ -d "$overlay" ] || [ ! -d ".base/$overlay" ]; then kubectl kustomize "$overlay" >"$file"; fi
             done
           fi
+          [ -e "$MANIFESTS" ] || [ -e ".base/$MANIFESTS" ] || { echo "error: neither branch has $MANIFESTS; correct MANIFESTS" >&2; exit 1; }
           mkdir -p "$MANIFESTS" ".base/$MANIFESTS"
           # The policies of the base branch are those in force.
           check=(interlock check "$MANIFESTS" --base ".base/$MANIFESTS" --policy ".base/$POLICIES")

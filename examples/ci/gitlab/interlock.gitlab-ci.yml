@@ -34,7 +34,8 @@ interlock:
           if [ -d "$overlay" ] || [ ! -d ".base/$overlay" ]; then kubectl kustomize "$overlay" >"$file"; fi
         done
       fi
-    - mkdir -p "$MANIFESTS" ".base/$MANIFESTS"
+      [ -e "$MANIFESTS" ] || [ -e ".base/$MANIFESTS" ] || { echo "error: neither branch has $MANIFESTS; correct MANIFESTS" >&2; exit 1; }
+      mkdir -p "$MANIFESTS" ".base/$MANIFESTS"
     # The policies of the target branch are those in force.
     - |
       status=0
