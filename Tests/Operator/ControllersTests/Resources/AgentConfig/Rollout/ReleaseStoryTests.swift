@@ -46,8 +46,9 @@ struct ReleaseStoryTests {
         let clock = LeapingClock()
         let begin = clock.time.microseconds / 1_000_000
         let (good, bad) = (Self.config("Be kind."), Self.config("Be quick."))
+        let goodRevision = Self.revision(good)
         // The third revision gets worse after its first 20 minutes.
-        let history = [(Self.revision(good), 300), (Self.revision(bad), 90)].map { name, minutes in
+        let history = [(goodRevision, 300), (Self.revision(bad), 90)].map { name, minutes in
             (0..<300).map { minute in
                 "agent_errors{revision=\"\(name)\"} \(minute < minutes ? 0.01 : 0.9) \(begin + Int64(minute) * 60)"
             }.joined(separator: "\n")
@@ -70,7 +71,7 @@ struct ReleaseStoryTests {
                         return Session(
                             id: id, started: started, revision: pointer.revision(ofSession: id, started: started))
                     }
-                    let share = added.count { $0.revision == Self.revision(good) }
+                    let share = added.count { $0.revision == goodRevision }
                     #expect(abs(share - weight * 100) <= 100, "\(share) of 10000 sessions at \(weight)%")
                     sessions += added
                     try await clock.advance(by: .seconds(700))
@@ -93,7 +94,7 @@ struct ReleaseStoryTests {
                 let now = clock.time.description
                 #expect(
                     (0..<10_000).allSatisfy {
-                        pointer.revision(ofSession: "\($0)", started: now) == Self.revision(good)
+                        pointer.revision(ofSession: "\($0)", started: now) == goodRevision
                     })
             }
         }
