@@ -260,6 +260,8 @@ let package = Package(
         .executableTarget(
             name: "interlock-fuzz", dependencies: ["FuzzTargets", arguments], path: "Tests/System/Fuzz/Command",
             swiftSettings: settings),
+        .target(
+            name: "ProgramRuns", dependencies: ["Programs"], path: "Tests/Support/ProgramRuns", swiftSettings: settings),
         .target(name: "RepositoryRoot", path: "Tests/Support/RepositoryRoot", swiftSettings: settings),
         .target(name: "Seeds", dependencies: ["JSON"], path: "Tests/Support/Seeds", swiftSettings: settings),
         // A test target, because it uses what only tests may see.
@@ -281,7 +283,7 @@ let package = Package(
         Layer.base.tests("YAMLTests", ["JSON", "Seeds", "YAML"]),
         Layer.network.tests("AWSTests", ["AWS", "HTTP", "HTTPServer"]),
         Layer.network.tests("HTTPServerTests", ["HTTPServer", "TLS", nioCore, nioPosix]),
-        Layer.network.tests("HTTPTests", ["HTTP", "HTTPServer", nioCore, nioPosix]),
+        Layer.network.tests("HTTPTests", ["HTTP", "HTTPServer", "Programs", nioCore, nioPosix]),
         Layer.network.tests("MCPTests", ["JSON", "MCP"]),
         Layer.network.tests("ObjectStorageTests", ["AWS", "HTTP", "HTTPServer", "ObjectStorage"]),
         Layer.network.tests("OpenTelemetryTests", ["JSON", "OpenTelemetry", "Seeds"], exclude: ["Fixtures"]),
@@ -293,7 +295,8 @@ let package = Package(
                 "Seeds", "Text", "YAML",
             ]),
         Layer.kubernetes.tests("KubeCELTests", ["CEL", "JSON", "KubeCEL"]),
-        Layer.kubernetes.tests("KubeClientTests", ["HTTP", "HTTPServer", "JSON", "KubeClient", "KubeCore", "Text"]),
+        Layer.kubernetes.tests(
+            "KubeClientTests", ["HTTP", "HTTPServer", "JSON", "KubeClient", "KubeCore", "ProgramRuns", "Text"]),
         Layer.kubernetes.tests("KubeCoreTests", ["JSON", "KubeCore", "Seeds"]),
         Layer.kubernetes.tests(
             "KubeRuntimeTests",
@@ -316,7 +319,8 @@ let package = Package(
         Layer.domain.tests(
             "FindingsTests", ["Findings", "InterlockAPI", "JSON", "KubeCore", "RepositoryRoot"],
             exclude: ["sentences.txt"]),
-        Layer.domain.tests("MachinesTests", ["InterlockAPI", "JSON", "Machines", "RepositoryRoot", "Seeds"]),
+        Layer.domain.tests(
+            "MachinesTests", ["InterlockAPI", "JSON", "Machines", "ProgramRuns", "RepositoryRoot", "Seeds"]),
         Layer.domain.tests(
             "ProvidersTests", ["Gate", "InterlockAPI", "JSON", "KubeCore", "Providers", "RepositoryRoot", "Seeds"]),
         Layer.domain.tests(
@@ -339,7 +343,8 @@ let package = Package(
                 "Controllers", "Cryptography", "DevCluster", "Differences", "Evidence", "Gate", "interlock",
                 "InterlockAPI",
                 "HTTP", "InterlockCheck", "InterlockClient", "InterlockDemo", "InterlockReports", "InterlockTestKit",
-                "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs", "Providers", "RepositoryRoot", "Seeds",
+                "JSON", "KubeClient", "KubeCore", "KubeRuntime", "ProgramRuns", "Programs", "Providers",
+                "RepositoryRoot", "Seeds",
                 "SSHSignature", "Text",
                 "ToolFixtures", "YAML", arguments,
             ]),
@@ -406,7 +411,8 @@ let package = Package(
                 "CEL", "Controllers", "Cryptography", "DevCluster", "Gate", "HTTPServer", "InterlockAgentTools",
                 "InterlockAPI", "InterlockClient", "InterlockConsole", "InterlockDemo", "InterlockTestKit", "JSON",
                 "KubeClient",
-                "KubeCore", "KubeRuntime", "Kueue", "MCP", "Programs", "Providers", "RepositoryRoot", "Seeds", "YAML",
+                "KubeCore", "KubeRuntime", "Kueue", "MCP", "ProgramRuns", "Programs", "Providers", "RepositoryRoot",
+                "Seeds", "YAML",
                 log,
             ]),
         Layer.system.tests(

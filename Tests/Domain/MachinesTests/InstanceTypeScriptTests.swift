@@ -1,4 +1,5 @@
 import Foundation
+import ProgramRuns
 import RepositoryRoot
 import Testing
 
@@ -7,7 +8,7 @@ import Testing
 @Suite("Scripts/generate/gpu-instance-types")
 struct InstanceTypeScriptTests {
     @Test("new machine types are added to the table, existing ones stay, and a GPU without a class is reported")
-    func update() throws {
+    func update() async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "types-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
@@ -20,21 +21,17 @@ struct InstanceTypeScriptTests {
             "--google": "a9-highgpu-8g\tnvidia-b200\t8\nct6e-standard-1t\tct6e\t1\n",
             "--azure": "Standard_NC192ads_A100_v4\t8\r\nStandard_NP80s\t8\r\n",
         ]
-        let process = Process()
-        process.executableURL = repositoryRoot.appending(path: "Scripts/generate/gpu-instance-types")
-        process.arguments = ["--table", table.path]
+        var command = [
+            repositoryRoot.appending(path: "Scripts/generate/gpu-instance-types").path, "--table", table.path,
+        ]
         for (option, text) in files {
             let file = folder.appending(path: option)
             try Data(text.utf8).write(to: file)
-            process.arguments? += [option, file.path]
+            command += [option, file.path]
         }
-        let errors = Pipe()
-        (process.standardOutput, process.standardError) = (FileHandle.nullDevice, errors)
-        try process.run()
-        let told = String(decoding: try errors.fileHandleForReading.readToEnd() ?? Data(), as: UTF8.self)
-        process.waitUntilExit()
-        #expect(process.terminationStatus == 1)
-        #expect(told.contains("aws z9.large: its GPU has no class"))
+        let run = try await ProgramRun(command)
+        #expect(run.code == 1)
+        #expect(run.errors.contains("aws z9.large: its GPU has no class"))
         func lines(_ url: URL) throws -> Set<Substring> {
             Set(String(decoding: try Data(contentsOf: url), as: UTF8.self).split(separator: "\n"))
         }

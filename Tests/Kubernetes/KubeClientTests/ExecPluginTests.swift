@@ -25,7 +25,7 @@ struct ExecPluginTests {
     ) async throws {
         let folder = try TemporaryFolder()
         defer { folder.remove() }
-        try folder.writeScript("plugin", script)
+        try await folder.writeScript("plugin", script)
         try await body(
             folder,
             ExecPlugin(

@@ -78,7 +78,7 @@ struct LiveCredentialsTests {
             return
         }
         try folder.write("token", token)
-        try folder.writeScript(
+        try await folder.writeScript(
             "plugin",
             """
             cd "$(dirname "$0")"

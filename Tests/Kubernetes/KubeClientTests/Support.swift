@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import HTTPServer
+import ProgramRuns
 import Synchronization
 
 @testable import KubeClient
@@ -143,14 +144,12 @@ struct TemporaryFolder: Sendable {
     }
 
     /// A program that `/bin/sh` runs.
-    func writeScript(_ name: String, _ text: String) throws {
+    func writeScript(_ name: String, _ text: String) async throws {
         try write("\(name).text", "#!/bin/sh\n" + text)
         // A program that another test starts while this process has a file open for writing inherits the open file. The
         // script could then not be started ("text file busy"), so another process writes it.
-        let copy = try Process.run(
-            URL(filePath: "/bin/cp"), arguments: ["\(path)/\(name).text", "\(path)/\(name)"])
-        copy.waitUntilExit()
-        guard copy.terminationStatus == 0 else { throw Failure(code: copy.terminationStatus) }
+        let copy = try await ProgramRun(["cp", "\(path)/\(name).text", "\(path)/\(name)"])
+        guard copy.code == 0 else { throw Failure(code: copy.code) }
         guard chmod("\(path)/\(name)", 0o700) == 0 else { throw Failure(code: errno) }
     }
 

@@ -124,7 +124,7 @@ struct TLSFilesTests {
         defer { folder.remove() }
         try Self.write(folder, TestIdentities.anna, TestIdentities.annaKey)
         // Reads its pair from two files, and turns the line ends of PEM into those of JSON.
-        try folder.writeScript(
+        try await folder.writeScript(
             "plugin",
             """
             cd "$(dirname "$0")"

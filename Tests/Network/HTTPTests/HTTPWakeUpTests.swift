@@ -1,5 +1,6 @@
 import Foundation
 import HTTP
+import Programs
 import Testing
 
 @Suite("HTTPClient: HTTP/2 on a quiet connection", .timeLimit(.minutes(5)))
@@ -46,14 +47,15 @@ struct HTTPWakeUpTests {
         "a response that has arrived completely does not wait for a time limit",
         arguments: [[12_000, 12_000, 12_000, 0], [12_000, 12_000, 12_000]])
     func bufferedEnd(frameSizes: [Int]) async throws {
-        let (server, output) = (Process(), Pipe())
+        let output = Pipe()
         let identity = [TestIdentities.serverCertificate, TestIdentities.serverKey]
-        server.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        server.arguments = ["python3", "-c", Self.server] + identity.map { String(decoding: $0, as: UTF8.self) }
-        server.arguments? += frameSizes.map { String($0) }
-        server.standardOutput = output
-        try server.run()
-        defer { if server.isRunning { server.terminate() } }
+        let arguments = identity.map { String(decoding: $0, as: UTF8.self) } + frameSizes.map { String($0) }
+        let server = try await BackgroundProgram(
+            path: "/usr/bin/env", arguments: ["python3", "-c", Self.server] + arguments,
+            environment: ProcessInfo.processInfo.environment,
+            output: .descriptor(output.fileHandleForWriting.fileDescriptor))
+        defer { if server.isRunning { kill(server.identifier, SIGTERM) } }
+        try output.fileHandleForWriting.close()
         let port = try #require(Int(String(decoding: output.fileHandleForReading.availableData, as: UTF8.self)))
         let limits = HTTPTimeLimits(connect: .seconds(200), idle: .seconds(200), total: nil)
         let tls = HTTPClientTLS(authorities: .bytes(TestIdentities.authority))

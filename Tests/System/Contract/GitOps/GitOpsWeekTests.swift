@@ -56,7 +56,7 @@ extension ContractSuite {
             try await team.sync()
             let waiting = try await team.pool("AwaitingApproval")
             #expect(waiting.status.plan?.reviewDigest == digest)
-            #expect(try team.syncer.health.isSettled(waiting.json), "the tool must take the next commit")
+            #expect(try await team.syncer.health.isSettled(waiting.json), "the tool must take the next commit")
             try team.edit("pool", "replicas: 5", to: "replicas: 2")
             try await team.sync()
             #expect(try await team.pool("Ready").status.plan == nil)
@@ -68,13 +68,13 @@ extension ContractSuite {
             try await team.sync()
             try team.write("pool", manifest)
             try await team.sync()
-            #expect(try !team.syncer.health.isSettled(try await team.pool("AwaitingApproval").json))
+            #expect(try await !team.syncer.health.isSettled(try await team.pool("AwaitingApproval").json))
             try await team.run(
                 ["undelete", "pool/\(team.fixture.pool)", "--yes", "--backup", team.root + "/pool.json"], as: "admin")
             try await team.sync()
             let back = try await team.pool("Ready")
             #expect(!back.metadata.isBeingDeleted)
-            #expect(try team.syncer.health.isSettled(back.json))
+            #expect(try await team.syncer.health.isSettled(back.json))
         }
 
         private func rename(_ team: GitOpsTeam) async throws {

@@ -2,6 +2,7 @@ import CEL
 import Foundation
 import JSON
 import KubeCore
+import ProgramRuns
 
 /// The health of an object according to the scripts and expressions in `examples/gitops`.
 ///
@@ -14,11 +15,11 @@ enum SyncHealth: Sendable {
     case flux
 
     /// Whether a sync does not wait for this object any more.
-    func isSettled(_ object: JSONValue) throws -> Bool {
+    func isSettled(_ object: JSONValue) async throws -> Bool {
         switch self {
         // Argo CD reports a pending deletion before it runs a script.
         case .argo where object[path: "metadata", "deletionTimestamp"] != nil: false
-        case .argo: ["Healthy", "Degraded"].contains(try Self.argo(object))
+        case .argo: ["Healthy", "Degraded"].contains(try await Self.argo(object))
         case .flux: try Self.flux(object)
         }
     }
@@ -26,26 +27,16 @@ enum SyncHealth: Sendable {
     // MARK: Argo CD
 
     /// The result of health.lua in the Lua version of Argo CD.
-    private static func argo(_ object: JSONValue) throws -> String {
+    private static func argo(_ object: JSONValue) async throws -> String {
         let kind = object["kind"]?.stringValue ?? ""
         let script = ProjectFiles.root.appendingPathComponent(
             "examples/gitops/argocd/resource_customizations/interlock.dev/\(kind)/health.lua")
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = ["lua5.1", "-"]
-        let (input, output) = (Pipe(), Pipe())
-        process.standardInput = input
-        process.standardOutput = output
-        try process.run()
         let program = "obj = \(lua(object))\nio.write(dofile(\(lua(.string(script.path)))).status)\n"
-        try input.fileHandleForWriting.write(contentsOf: Data(program.utf8))
-        try input.fileHandleForWriting.close()
-        let answer = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
+        let run = try await ProgramRun(["lua5.1", "-"], input: program)
+        guard run.code == 0 else {
             throw UnreadableHealth(text: "lua5.1 cannot run \(script.path); Scripts/bootstrap --tests installs it")
         }
-        return answer
+        return run.output
     }
 
     /// A value as a Lua literal.

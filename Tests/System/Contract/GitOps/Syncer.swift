@@ -181,7 +181,7 @@ final class SyncedFolder: Sendable {
 
     private func isSettled(_ kind: ResourceKind, _ key: ObjectKey, _ client: APIClient) async throws -> Bool {
         let object = try await client.get(kind, namespace: key.namespace, name: key.name)
-        return try syncer.health.isSettled(object)
+        return try await syncer.health.isSettled(object)
     }
 
     /// Waits for at least `count` more syncs.
