@@ -80,6 +80,7 @@ extension TargetKind {
         let name: String = name.lowercased()
         if name == "endpoints" { return name }
         if ["s", "x", "ch", "sh"].contains(where: name.hasSuffix) { return name + "es" }
-        return name.contains(/[^aeiou]y$/) ? name.dropLast() + "ies" : name + "s"
+        let followsConsonant: Bool = name.dropLast().last.map { !"aeiou".contains($0) } ?? false
+        return name.hasSuffix("y") && followsConsonant ? name.dropLast() + "ies" : name + "s"
     }
 }

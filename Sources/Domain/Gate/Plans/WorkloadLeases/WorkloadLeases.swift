@@ -87,9 +87,10 @@ extension [WorkloadLease] {
     /// Removes ended entries. That of a grant stays until the grant has counted its pods.
     package mutating func forget(at now: Timestamp, isCounted: (WorkloadLease) -> Bool) {
         removeAll { lease in
-            guard let ended = lease.endedAt, isCounted(lease) else { return false }
-            return !lease.isFollowed && (lease.message == nil || now - ended > .seconds(3_600))
+            guard let ended = lease.endedAt, !lease.isFollowed else { return false }
+            return (lease.message == nil || now - ended > .seconds(3_600)) && isCounted(lease)
         }
+        guard count(where: { $0.endedAt != nil }) > Self.mostEnded else { return }
         // Each write of an agent pays for the size of the ledger. Nothing but a queue resumes a Job, so those go before others.
         func rank(_ index: Int) -> (Int, Int) {
             (!self[index].isFollowed ? 0 : self[index].kind == .job ? 1 : 2, index)

@@ -38,7 +38,7 @@ struct WorkloadLeaseReconciler: Reconciler {
 
     static func keys(in cluster: ClusterCache) -> [ObjectKey] {
         Set(
-            cluster.workloadLeases.map(\.namespace) + cluster.openGrants.map(\.key.namespace)
+            cluster.workloadLeases.map(\.namespace) + cluster.cachedOpenGrants.map(\.key.namespace)
                 + cluster.orderedEnds.map { String($0.prefix { $0 != "/" }) }
         ).map {
             ObjectKey(name: $0)
@@ -73,10 +73,9 @@ struct WorkloadLeaseReconciler: Reconciler {
                 for (index, lease) in list.leases.enumerated() where lease.namespace == namespace {
                     if let costs { list.leases[index].noteLeftovers(of: grant(of: lease, grants), costs, at: now) }
                 }
+                let open: Set<String> = context.cluster.openGrantIDs
                 list.leases.forget(at: now) { lease in
-                    guard let id = lease.grant else { return true }
-                    let isOpen: Bool = context.cluster.openGrants.contains { $0.status.grant?.id == id }
-                    return meters[id]?.hasCounted(lease) ?? !isOpen
+                    lease.grant.map { meters[$0]?.hasCounted(lease) ?? !open.contains($0) } ?? true
                 }
             }
             return .after(delay(in: namespace, grants: grants, at: context.now()))

@@ -12,8 +12,15 @@ extension ClusterCache {
     var workloadLeases: [WorkloadLease] { workloadLedger.current?.status.leases ?? [] }
 
     /// The tasks whose grants have not ended.
-    var openGrants: [AgentTask] {
-        tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.openGrants).compactMap(\.value)
+    var openGrants: [AgentTask] { cachedOpenGrants.compactMap(\.value) }
+
+    /// Not decoded, because each pass over the leases of a namespace asks for them.
+    var cachedOpenGrants: [CachedObject<AgentTask>] {
+        tasks.store.objects(index: TaskIndex.grant, value: TaskIndex.openGrants)
+    }
+
+    var openGrantIDs: Set<String> {
+        Set(cachedOpenGrants.compactMap { $0.document.string(at: "status", "grant", "id") })
     }
 
     /// Including the ended ones.
