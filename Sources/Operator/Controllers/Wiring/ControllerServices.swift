@@ -11,6 +11,7 @@ struct ControllerServices: Sendable {
     let reviewer: AccessReviewer
     var agentGroups: [String] = []
     var isStarting: @Sendable () -> Bool = { false }
+    var unreadAdmissionReason: @Sendable () -> String? = { nil }
     /// See `RetentionReconciler.owesNotification`.
     var owesNotification: @Sendable (ObjectKey, _ uid: String) -> Bool = { _, _ in false }
     let denials = DenialLog()
@@ -32,7 +33,8 @@ struct ControllerServices: Sendable {
 
     var approvals: ApprovalVerifier {
         ApprovalVerifier(
-            context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups, isStarting: isStarting)
+            context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups, isStarting: isStarting,
+            unreadReason: unreadAdmissionReason)
     }
 
     var admission: AdmissionService {
@@ -71,6 +73,7 @@ extension ControllerServices {
             reviewer: AccessReviewer(clock: clock))
         agentGroups = configuration.expectedAdmission?.agentGroups ?? []
         isStarting = { monitor?.isStarting ?? false }
+        unreadAdmissionReason = { monitor?.unreadReason }
         self.capacity = capacity
         self.context.fleets = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)

@@ -9,4 +9,6 @@ struct ApprovalVerifier: Sendable {
     let agentGroups: [String]
     /// Whether `trust` verifies no one only because the process has just started.
     var isStarting: @Sendable () -> Bool = { false }
+    /// Why `trust` verifies no one although the admission policies may be in force: their caches are unread or stale.
+    var unreadReason: @Sendable () -> String? = { nil }
 }

@@ -100,22 +100,34 @@ final class AdmissionPolicyMonitor: Sendable {
 
     /// Whether the policies are in force, according to the caches and the last probe.
     var enforcement: EnforcementState {
-        let (mutates, compared, unenforced) = state.withLock { ($0.mutates, $0.compared, $0.unenforced) }
+        if let reason = unreadPoliciesReason { return Self.unknown(reason) }
+        let (compared, unenforced) = state.withLock { ($0.compared, $0.unenforced) }
+        if let unenforced, case .inForce = compared { return .notInForce(unenforced) }
+        return compared ?? Self.unknown(Self.notCompared)
+    }
+
+    /// Why the caches cannot tell whether the policies are in force; nil if they can, even if the answer is no.
+    var unreadReason: String? {
+        unreadPoliciesReason ?? (records.hasSynced ? nil : "the record of the admission policies has not been read yet")
+    }
+
+    private static let notCompared: String = "the admission policies have not been compared yet"
+
+    private var unreadPoliciesReason: String? {
+        let (mutates, isCompared) = state.withLock { ($0.mutates, $0.compared != nil) }
         guard let mutates else {
-            return Self.unknown("the admission policy kinds that the API server serves have not been discovered yet")
+            return "the admission policy kinds that the API server serves have not been discovered yet"
         }
         for kind in ResourceKind.admissionKinds where mutates || !kind.isMutating {
             guard let informer = policies[kind], informer.hasSynced, let silence = informer.sinceLastContact else {
-                return Self.unknown("the \(kind.plural) have not been read yet")
+                return "the \(kind.plural) have not been read yet"
             }
             if silence > settings.staleAfter {
                 let limit = settings.staleAfter.components.seconds
-                return Self.unknown("the API server has not confirmed the \(kind.plural) for more than \(limit) s")
+                return "the API server has not confirmed the \(kind.plural) for more than \(limit) s"
             }
         }
-        guard let compared else { return Self.unknown("the admission policies have not been compared yet") }
-        if let unenforced, case .inForce = compared { return .notInForce(unenforced) }
-        return compared
+        return isCompared ? nil : Self.notCompared
     }
 
     private static func unknown(_ message: String) -> EnforcementState {
@@ -137,7 +149,7 @@ final class AdmissionPolicyMonitor: Sendable {
     private static let recordLimit = Duration.seconds(10)
 
     /// Whether the policies and their record are still being read for the first time. That lasts `recordLimit` at most,
-    /// so that nothing waits for policies that cannot be read.
+    /// so that a task then gets a status that says why it waits.
     var isStarting: Bool {
         stopwatch.elapsed < Self.recordLimit && (!records.hasSynced || state.withLock { $0.compared == nil })
     }

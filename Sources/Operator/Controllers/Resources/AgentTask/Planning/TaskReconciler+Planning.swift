@@ -36,7 +36,15 @@ extension TaskReconciler {
         async throws -> Update
     {
         let generation = task.metadata.generation
+        // Asked before and after the evidence, because a cache can become current or stale in between.
+        let unread: String? = approvals.unreadReason()
         var evidence = await approvals.evidence(on: task, .creator, status.approvals)
+        // A verdict for an unknown requester can differ in both directions, and a task never gets a second one.
+        if evidence.provenance.requester == nil, task.metadata.annotations[InterlockKey.requestedBy] != nil,
+            let reason = unread ?? approvals.unreadReason()
+        {
+            throw NotReady(because: "waiting until Interlock can verify who created this task: \(reason)")
+        }
         let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
         if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
         // Store the proof even if the task is waiting for something else, so that its requester stays verified when the
