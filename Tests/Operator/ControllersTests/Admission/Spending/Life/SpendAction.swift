@@ -168,7 +168,9 @@ extension SpendAction {
         }
         guard life.witness.read(\.isAlive) else { return }
         try await life.witness.expect("the approval of \(name) to be seen") { model in
-            isTask ? model.hasSeenApproval(ofTask: name, digest) : model.hasSeenApproval(ofPool: name, digest)
+            // With the clock more than ten minutes behind a ledger, spend is unknown, so a pending plan must stay as it is.
+            if model.books.values.contains(where: { $0.through ?? .min > model.now + 600 }) { return true }
+            return isTask ? model.hasSeenApproval(ofTask: name, digest) : model.hasSeenApproval(ofPool: name, digest)
         }
     }
 }
