@@ -39,6 +39,9 @@ package struct CheckInput: Sendable {
         var set = ManifestSet(defaultNamespace: defaultNamespace)
         set.add(policies, for: .policies)
         set.add(subjects, for: .subjects)
+        if let base, !set.redefinedRules.isEmpty {
+            set.resolveRedefinedRules(deployedBy: BaseSide(base, defaultNamespace: defaultNamespace).set)
+        }
         return set
     }
 

@@ -80,7 +80,29 @@ struct CheckKustomizeTests {
         #expect(check(base).answer == .allowed)
         #expect(check([policy, Self.deployment(replicas: 99)]).answer == .denied)
         #expect(check([policy]).changes.map { $0.request?.changes.first?.operation } == [.delete])
-        #expect(check([policy.replacing("16", with: "99"), Self.deployment(replicas: 99)]).answer == .invalid)
+        #expect(check([policy.replacing("16", with: "99"), Self.deployment(replicas: 99)]).answer == .denied)
+        #expect(check([policy.replacing("16", with: "99"), Self.deployment(replicas: 1)]).answer == .allowed)
+        #expect(check([policy.replacing("16", with: "9"), policy.replacing("16", with: "8")]).answer == .invalid)
+    }
+
+    @Test("applies a policy as the overlay of the base has patched it", arguments: [4, 32])
+    func patchedPolicy(limit: Int) {
+        func policy(_ limit: Int) -> String {
+            """
+            {apiVersion: interlock.dev/v1alpha1, kind: GuardPolicy, metadata: {name: shop},
+              spec: {match: {kinds: [Deployment.apps]}, bounds: {maxGPUs: \(limit)}}}
+            """
+        }
+        func check(replicas: Int, under own: Int) -> CheckReport {
+            var input = CheckFixture.input(
+                [policy(own), Self.deployment(replicas: replicas)], policies: [policy(16), CheckFixture.prices])
+            input.base = CheckFixture.input([policy(limit), Self.deployment(replicas: 1)], policies: []).subjects
+            return input.report(CheckFixture.settings())
+        }
+        #expect(check(replicas: 1, under: limit).answer == .allowed)
+        #expect(![.denied, .invalid].contains(check(replicas: limit, under: limit).answer))
+        #expect(check(replicas: limit + 1, under: limit).answer == .denied)
+        #expect(check(replicas: limit + 1, under: 99).answer == .denied)
     }
 
     @Test("checks a workload although an unchanged task names it")

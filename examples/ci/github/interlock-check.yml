@@ -49,7 +49,10 @@ jobs:
             for overlay in $KUSTOMIZATIONS; do
               file="$MANIFESTS/overlay-${overlay//\//_}.yaml"
               # A change can add or delete an overlay. One that neither side has is an error.
-              [ ! -d ".base/$overlay" ] || kubectl kustomize ".base/$overlay" >".base/$file"
+              if [ -d ".base/$overlay" ] && ! kubectl kustomize ".base/$overlay" >".base/$file"; then
+                echo "warning: the base branch cannot build $overlay, so all its objects count as new" >&2
+                rm ".base/$file"
+              fi
               if [ -d "$overlay" ] || [ ! -d ".base/$overlay" ]; then kubectl kustomize "$overlay" >"$file"; fi
             done
           fi

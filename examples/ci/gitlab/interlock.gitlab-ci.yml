@@ -30,7 +30,10 @@ interlock:
         for overlay in $KUSTOMIZATIONS; do
           file="$MANIFESTS/overlay-${overlay//\//_}.yaml"
           # A change can add or delete an overlay. One that neither side has is an error.
-          [ ! -d ".base/$overlay" ] || kubectl kustomize ".base/$overlay" >".base/$file"
+          if [ -d ".base/$overlay" ] && ! kubectl kustomize ".base/$overlay" >".base/$file"; then
+            echo "warning: the base branch cannot build $overlay, so all its objects count as new" >&2
+            rm ".base/$file"
+          fi
           if [ -d "$overlay" ] || [ ! -d ".base/$overlay" ]; then kubectl kustomize "$overlay" >"$file"; fi
         done
       fi
@@ -41,6 +44,9 @@ interlock:
       status=0
       interlock check "$MANIFESTS" --base ".base/$MANIFESTS" --policy ".base/$POLICIES" -o markdown --comment-size 990000 \
         >interlock.md || status=$?
+    - exit "$status"
+  # This also runs if the job fails before the check.
+  after_script:
     - |
       marker='<!-- interlock-check -->'
       # An earlier verdict must not stay when the check has none.
@@ -61,7 +67,6 @@ interlock:
         if [ -n "$earlier" ]; then method=PUT notes="$notes/$earlier"; else method=POST; fi
         api --output /dev/null --request "$method" --data-urlencode body@interlock.md "$notes"
       fi
-    - exit "$status"
   # With 2, people approve the change in the cluster after the merge.
   allow_failure:
     exit_codes: 2

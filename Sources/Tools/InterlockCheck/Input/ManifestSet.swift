@@ -55,6 +55,10 @@ package struct ManifestSet {
     package private(set) var findings: [CheckFinding] = []
     /// Whether the user gave files only for their policies.
     private(set) var wasGivenPolicies = false
+    /// The policies and PriceBooks of `--policy` that no checked file has defined yet.
+    private var givenRules: Set<String> = []
+    /// Those that a checked file defines differently.
+    private(set) var redefinedRules: Set<String> = []
     private var generatedNames: [String: Int] = [:]
     private var seen: [String: SourcePlace] = [:]
     /// The places in `subjects`, by title.
@@ -229,15 +233,14 @@ package struct ManifestSet {
             let policy = try GuardPolicy(json: json)
             // A repository that deploys its policies has them both under --policy and among the files to check.
             if policies.contains(where: { $0.name == policy.metadata.name && $0.spec == policy.spec }) { return false }
-            guard isFirst(object, "\(object.kind) \(policy.metadata.name)") else { return false }
-            add(policy, object)
+            let compiled: CompiledPolicy = compile(policy, object)
+            if isFirstRule(object, for: purpose) { policies.append(compiled) }
         case PriceBook.kind.kind:
             let book = try PriceBook(json: json)
             if books.contains(where: { $0.metadata.name == book.metadata.name && $0.spec == book.spec }) {
                 return false
             }
-            guard isFirst(object, "\(object.kind) \(book.metadata.name)") else { return false }
-            books.append(book)
+            if isFirstRule(object, for: purpose) { books.append(book) }
         case AgentTask.kind.kind where purpose == .subjects:
             try addSubject(object, json) { (json) throws(DecodingFailure) in .task(try AgentTask(json: json)) }
         case GPUNodePool.kind.kind where purpose == .subjects:
@@ -249,7 +252,7 @@ package struct ManifestSet {
         return false
     }
 
-    private mutating func add(_ policy: GuardPolicy, _ object: ManifestObject) {
+    private mutating func compile(_ policy: GuardPolicy, _ object: ManifestObject) -> CompiledPolicy {
         let compiled = PolicySet.compile(policy)
         for problem in compiled.problems {
             let place =
@@ -259,7 +262,39 @@ package struct ManifestSet {
                 .invalid, "\(policy.metadata.name)/valid", "\(problem)", at: place,
                 about: "GuardPolicy \(policy.metadata.name)")
         }
-        policies.append(compiled)
+        return compiled
+    }
+
+    private mutating func isFirstRule(_ object: ManifestObject, for purpose: Purpose) -> Bool {
+        let title: String = "\(object.kind) \(object.name)"
+        if isFirst(object, title) {
+            if purpose == .policies { givenRules.insert(title) }
+            return true
+        }
+        if purpose == .subjects, givenRules.remove(title) != nil { redefinedRules.insert(title) }
+        return false
+    }
+
+    /// Decides between a policy or PriceBook of `--policy` and its namesake in the checked files, which an overlay or
+    /// the change has edited. What the base deploys is in force, and a change must not pass by its own rules.
+    mutating func resolveRedefinedRules(deployedBy base: ManifestSet) {
+        var deployed: Set<String> = []
+        for policy in base.policies where redefinedRules.contains("GuardPolicy \(policy.name)") {
+            policies = policies.map { $0.name == policy.name ? policy : $0 }
+            deployed.insert("GuardPolicy \(policy.name)")
+        }
+        for book in base.books where redefinedRules.contains("PriceBook \(book.metadata.name)") {
+            books = books.map { $0.metadata.name == book.metadata.name ? book : $0 }
+            deployed.insert("PriceBook \(book.metadata.name)")
+        }
+        for (index, finding) in findings.enumerated() where finding.rule == "manifest/duplicate" {
+            guard let title = finding.subject, redefinedRules.remove(title) != nil else { continue }
+            let used: String = deployed.contains(title) ? "the version in the base" : "that copy"
+            findings[index] = CheckFinding(
+                level: .warning, rule: "check/base",
+                message: "differs from its copy under --policy; this check uses \(used)", place: finding.place,
+                subject: title)
+        }
     }
 
     private mutating func addSubject(
