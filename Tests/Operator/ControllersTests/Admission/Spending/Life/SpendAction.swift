@@ -167,10 +167,21 @@ extension SpendAction {
             try await scenario.cluster.note(by: "alice", digest: digest, on: GPUNodePool.self, scenario.key(name))
         }
         guard life.witness.read(\.isAlive) else { return }
-        try await life.witness.expect("the approval of \(name) to be seen") { model in
-            // With the clock more than ten minutes behind a ledger, spend is unknown, so a pending plan must stay as it is.
-            if model.books.values.contains(where: { $0.through ?? .min > model.now + 600 }) { return true }
-            return isTask ? model.hasSeenApproval(ofTask: name, digest) : model.hasSeenApproval(ofPool: name, digest)
+        let approval = SpendApproval(isOfTask: isTask, name: name, digest: digest)
+        if life.witness.read(\.isBehindLedgers) {
+            life.witness.record { $0.undecided.append(approval) }
+        } else {
+            try await life.witness.expect("the approval of \(name) to be seen") { approval.isSeen(in: $0) }
         }
+    }
+}
+
+struct SpendApproval: Sendable {
+    let isOfTask: Bool
+    let name: String
+    let digest: String
+
+    func isSeen(in model: SpendModel) -> Bool {
+        isOfTask ? model.hasSeenApproval(ofTask: name, digest) : model.hasSeenApproval(ofPool: name, digest)
     }
 }

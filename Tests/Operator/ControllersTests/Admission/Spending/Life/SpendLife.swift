@@ -84,6 +84,7 @@ struct SpendLife {
             at: isKilled ? Int.random(in: 1...(Bool.random(using: &random) ? 15 : 60), using: &random) : .max,
             ControllerFate.Blow.allCases.randomElement(using: &random) ?? .before)
         try await withController(fate) { [self, actions] in
+            try await expectUndecidedApprovals()
             for action in actions { try await action.done(by: self) }
             try await witness.expect("everything to be settled") { $0.isSettled }
         }
@@ -94,16 +95,29 @@ struct SpendLife {
 
     /// Reconciles everything once more. No stale reservation may remain.
     private mutating func end() async throws {
+        while witness.read(\.isBehindLedgers) {
+            try await stage.time.advance(by: 600)
+            witness.record(mayRise: true) { _ in }
+        }
         for round in 1...2 {
             enter("the end, \(round)")
             try await stage.time.advance(by: 61)
             witness.record(mayRise: true) { _ in }
-            try await withController(ControllerFate(at: .max, .before)) { [witness] in
+            try await withController(ControllerFate(at: .max, .before)) { [self] in
+                try await expectUndecidedApprovals()
                 try await witness.expect("everything to be settled") { $0.isSettled && $0.isCounted }
                 if round == 1 { return }
                 try await witness.expect("no stale reservation to remain") { $0.staleReservations.isEmpty }
             }
         }
+    }
+
+    private func expectUndecidedApprovals() async throws {
+        if witness.read({ $0.undecided.isEmpty || $0.isBehindLedgers }) { return }
+        try await witness.expect("earlier approvals to be seen") { model in
+            model.undecided.allSatisfy { $0.isSeen(in: model) }
+        }
+        witness.record { $0.undecided = [] }
     }
 
     private func enter(_ place: String) { witness.enter("seed \(seed), \(place) at \(stage.time.now)") }

@@ -31,6 +31,11 @@ struct SpendModel: Sendable {
         var object: GPUNodePool
     }
 
+    /// The approvals that were given while `isBehindLedgers`. They must count once the clock has caught up.
+    var undecided: [SpendApproval] = []
+    /// Whether the clock was set back so far that spend is unknown, and pending plans wait.
+    var isBehindLedgers: Bool { books.values.contains { $0.through ?? .min > now + 600 } }
+
     /// The number of nodes that a task will give a pool.
     struct Claim: Sendable {
         var pool: String
