@@ -17,8 +17,7 @@ start_api_server() {
     # conda-forge's etcd cannot serve streaming lists. Kubernetes 1.34 offers them all the same, and then also refuses every watch
     # that names no version.
     if [ -z "${KUBE_TEST_API:-}${KUBEBUILDER_ASSETS:-}" ]; then set -- "$@" --feature-gates=WatchList=false; fi
-    # By default, an API server spends a sixth of its CPU time on garbage collection.
-    GOGC=${GOGC:-400} GOMEMLIMIT=${GOMEMLIMIT:-1500MiB} "$SERVER_TOOL/up" "$@" >/dev/null || return
+    "$SERVER_TOOL/up" "$@" >/dev/null || return
     # Our own servers' certificates need no help.
     if [ -n "${KUBE_TEST_API:-}" ]; then trust_server "$1"; fi
 }
