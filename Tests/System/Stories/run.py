@@ -14,6 +14,7 @@ from api import Failure, crashes
 from ends import EndStory
 from facts import FactsStory
 from grants import GrantStory
+from leftovers import LeftoverStory
 from plots import NAMED, find
 from pools import MovedJobStory
 from releases import ReleaseStory
@@ -38,6 +39,7 @@ def tell(world, name, not_before):
         "theft": TheftStory,
         "facts": FactsStory,
         "grant": GrantStory,
+        "leftover": LeftoverStory,
         "series": SeriesStory,
         "together": TogetherStory,
         "helm": ReleaseStory,

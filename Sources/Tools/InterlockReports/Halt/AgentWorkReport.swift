@@ -46,6 +46,9 @@ package struct AgentWorkReport {
     }
 
     private static func state(of item: AgentWork) -> String {
+        if item.isDoubtful, item.isShared {
+            return "several agents have added to it; scale it down yourself, or halt all agents to end it"
+        }
         if item.isDoubtful {
             return
                 "it is unknown whether this policy matches it; to end it, halt all agents, or a policy that names this one"

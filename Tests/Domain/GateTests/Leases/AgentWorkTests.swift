@@ -74,4 +74,20 @@ struct AgentWorkTests {
         world.list.release(hold, at: world.now)
         #expect(AgentWork.all(in: world.list, currency: nil).map(\.canEnd) == [true])
     }
+
+    @Test("the halt of one agent lists a workload that two have enlarged, and only the halt of all ends it")
+    func shared() throws {
+        var world = try WriteWorld()
+        for (name, old, new) in [("one", 1, 3), ("two", 3, 4), ("two", 4, 5)] {
+            var request = world.request(WriteWorld.scale(from: old, to: new, gpus: 1))
+            (request.requester, request.agent) = (
+                name, RequestingAgent(name: name, riskClass: .autonomous, isEnabled: true)
+            )
+            world.record(request)
+        }
+        let work = try #require(AgentWork.all(in: world.list, currency: nil).first)
+        let matches: [JSONValue] = [["users": ["one"]], ["users": ["two"]], ["agents": ["names": ["one"]]], [:]]
+        let canEnd = try matches.map { work.matched(by: try PolicyMatch(json: $0), namespaceLabels: nil)?.canEnd }
+        #expect(canEnd == [false, false, false, true])
+    }
 }

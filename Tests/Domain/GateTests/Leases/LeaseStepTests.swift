@@ -260,4 +260,26 @@ struct LeaseStepTests {
         policy.metadata.generation += 2
         #expect(EndOrder.workloads(endedBy: policy) == [])
     }
+
+    @Test("added replicas do not end at the cost of their ephemeral volumes")
+    func addedVolumes() {
+        var world = LeaseWorld(lasting: 1)
+        world.write(["template": ["spec": ["volumes": [["ephemeral": [:]]]]]], as: "x")
+        #expect(world.reachEnd().writes == [] && world.lease.summary.contains("ephemeral volumes"))
+    }
+
+    @Test("replicas that an autoscaler's minimum would bring back are overdue, and not ended")
+    func autoscalerMinimum() {
+        var world = LeaseWorld(lasting: 1)
+        let target: JSONValue = ["kind": "StatefulSet", "name": "work"]
+        world.around.autoscalers = [
+            ["metadata": ["name": "auto"], "spec": ["scaleTargetRef": target, "minReplicas": 3]]
+        ]
+        world.reachEnd()
+        world.step()
+        #expect(world.replicas == 3 && world.lease.summary.contains("auto requires 3 replicas"))
+        world.around.autoscalers = []
+        world.step()
+        #expect(world.replicas == 1)
+    }
 }

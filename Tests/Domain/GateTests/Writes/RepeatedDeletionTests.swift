@@ -89,4 +89,14 @@ struct RepeatedDeletionTests {
     func first() {
         #expect(!ObjectWrite(deleting: Self.pending, options: Self.forced).isDeletionUnderWay)
     }
+
+    @Test("a deletion without a policy orphans the pods of a Job, which matters only while it runs")
+    func defaultPolicy() {
+        let running = World.object("Job", in: "batch/v1", [:])
+        let finished = running.merging(patch: ["status": ["conditions": [["type": "Complete", "status": "True"]]]])
+        let orphaning = ObjectWrite(deleting: running, options: ["propagationPolicy": "Orphan"])
+        #expect(ObjectWrite(deleting: running, options: [:]) == orphaning)
+        #expect(ObjectWrite(deleting: finished, options: [:]).after == nil)
+        #expect(ObjectWrite(deleting: World.web(), options: [:]).after == nil)
+    }
 }

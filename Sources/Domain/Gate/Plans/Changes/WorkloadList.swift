@@ -161,7 +161,9 @@ public struct WorkloadList: Sendable, Hashable {
             heir.namespace = entry.namespace
             heir.kind = id.kind
             heir.name = id.name
-            heir.agent = entry.agent
+            heir.apiVersion = context.apiVersion(ofDependent: id.kind)
+            heir.ending = entry.ending?.isCreated == true ? WorkloadEnding(stopping: id.kind) : nil
+            (heir.agent, heir.user) = (entry.agent, entry.user)
             heir.task = entry.task
             heir.from = entry.from
             entries.append(heir.observed)
@@ -318,6 +320,11 @@ extension CountedWorkload {
         // Starting a queued workload carries out the request of whoever queued it.
         agent = (workload.isLeavingQueue ? workload.counted?.agent : nil) ?? request.agent?.name
         user = (workload.isLeavingQueue ? workload.counted?.user : nil) ?? request.requester
+        if let earlier = workload.counted, earlier.ending != nil, earlier.uid ?? uid == uid,
+            earlier.isShared || earlier.agent != agent
+        {
+            user = Self.severalUsers
+        }
         task = request.taskName
         taskUID = request.uid
         change = workload.change.stepName

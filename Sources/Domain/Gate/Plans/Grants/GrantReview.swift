@@ -27,7 +27,10 @@ struct GrantReview {
         // A Service can lead to the pods of others.
         if change.direct?.verb == .connect { return change.kind == .pod ? nil : "it covers connections only to pods" }
         if let harm = effects.first(where: isAgainstOthers) { return "the write \(harm.effect.text)" }
-        if change.operation == .delete { return change.isOrphaning ? "the deletion leaves pods running" : nil }
+        if change.operation == .delete {
+            return change.isOrphaning
+                ? "the deletion leaves pods running; set its propagationPolicy to Background" : nil
+        }
         let kinds: WorkloadKinds = context.policies.workloadKinds
         guard kinds.mayRunPods(change.kind) else { return nil }
         if terms.gpus == 0, decoded.workload?.addsGPUs == true {

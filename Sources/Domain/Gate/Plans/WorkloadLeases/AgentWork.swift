@@ -12,6 +12,8 @@ package struct AgentWork: Sendable, Hashable {
     package private(set) var isDoubtful: Bool = false
     /// Nil if they are unknown.
     private let labels: [String: String]?
+    /// Whether several agents have added to it. Their shares are not recorded.
+    package private(set) var isShared: Bool = false
 
     /// Everything with a lease, and everything else to which an agent has added GPUs. The dearest is first.
     package static func all(in list: WorkloadList, currency: String?) -> [AgentWork] {
@@ -22,14 +24,16 @@ package struct AgentWork: Sendable, Hashable {
         let running: [WorkloadLease] = list.leases.filter { $0.endedAt == nil }
         for var lease in running {
             lease.currency = lease.currency ?? currency
+            let entry: CountedWorkload? = entries.first(where: lease.isOn)
             found[lease.orderKey] = AgentWork(
-                lease: lease, isLeased: true, canEnd: true, labels: entries.first(where: lease.isOn)?.labels)
+                lease: lease, isLeased: true, canEnd: true, labels: entry?.labels, isShared: entry?.isShared == true)
         }
         for entry in entries where !running.contains(where: { $0.isOn(entry) && $0.takesAllBack(of: entry) }) {
             var lease = WorkloadLease(entry)
             (lease.hourly, lease.currency) = (entry.hourly > .zero ? entry.hourly : nil, currency)
             found[lease.orderKey] = AgentWork(
-                lease: lease, isLeased: false, canEnd: entry.ending != nil, labels: entry.labels)
+                lease: lease, isLeased: false, canEnd: entry.ending != nil, labels: entry.labels,
+                isShared: entry.isShared)
         }
         return found.values.sorted {
             ($1.lease.hourly ?? .zero, $0.lease.namespace, $0.lease.title) < (
@@ -48,10 +52,11 @@ package struct AgentWork: Sendable, Hashable {
     package func matched(by whole: PolicyMatch, namespaceLabels: [String: String]?) -> AgentWork? {
         var match: PolicyMatch = whole
         match.agents?.riskClasses = []
-        if lease.agent == nil { match.agents = nil }
+        if lease.agent == nil || isShared { match.agents = nil }
         if labels == nil { match.objectSelector = nil }
         let request = ChangeRequest(
-            uid: "", namespace: lease.namespace, namespaceLabels: namespaceLabels, requester: lease.user,
+            uid: "", namespace: lease.namespace, namespaceLabels: namespaceLabels,
+            requester: isShared ? nil : lease.user,
             agent: RequestingAgent(name: lease.agent ?? "", riskClass: .autonomous, isEnabled: true), changes: [])
         let answer: MatchAnswer = match.answer(for: request)
         guard answer != .no,

@@ -5,6 +5,7 @@ import KubeCore
 extension GateContext {
     /// A lease for each object that a change takes out of a leased workload, so that it keeps its end.
     func leases(inheritedThrough change: TargetChange, in namespace: String) -> [WorkloadLease] {
+        if change.kind == .horizontalPodAutoscaler { return leases(ofReplicasLeftBy: change, in: namespace) }
         let id = WorkloadID(change.kind, change.target)
         let isReleased: Bool =
             change.state.owner != nil
@@ -27,19 +28,77 @@ extension GateContext {
         let heirs: [WorkloadID] =
             change.isOrphaning ? workloads.dependents(of: id).filter { id.includes(named: $0.name) } : [id]
         return heirs.compactMap { heir in
-            guard !running.contains(where: { $0.id == heir }), let patch = WorkloadEnding.patch(stopping: heir.kind)
-            else { return nil }
-            var lease: WorkloadLease = parent
-            (lease.kind, lease.name, lease.uid, lease.ending) = (heir.kind, heir.name, nil, WorkloadEnding())
-            (lease.ending.patch, lease.ending.isCreated) = (patch, true)
-            lease.apiVersion =
-                policies.workloadKinds[heir.kind]?.listedVersion ?? (heir.kind == .pod ? "v1" : "apps/v1")
-            (lease.nodes, lease.writer, lease.formerOwner) = (
-                nil, nil, change.isOrphaning ? nil : change.state.ownerName
-            )
-            (lease.size, lease.version, lease.isQueued, lease.isHeld) = (nil, nil, nil, nil)
-            (lease.from, lease.pendingUntil) = (now.withoutFraction, now + WorkloadList.writeTime)
+            guard !running.contains(where: { $0.id == heir }), let ending = WorkloadEnding(stopping: heir.kind) else {
+                return nil
+            }
+            var lease: WorkloadLease = lease(for: heir, ending, after: parent)
+            lease.formerOwner = change.isOrphaning ? change.target : change.state.ownerName
             return lease
         }
+    }
+
+    /// A workload keeps its replicas when its autoscaler is deleted or gets another target.
+    private func leases(ofReplicasLeftBy change: TargetChange, in namespace: String) -> [WorkloadLease] {
+        let running: [WorkloadLease] = commitments.leases.filter { $0.namespace == namespace && $0.endedAt == nil }
+        guard let target = change.before?.scaleTarget, target != change.after?.scaleTarget,
+            let parent = running.first(where: { $0.isAbout(change, in: namespace) }),
+            let most = parent.ending.patch["maxReplicas"], !running.contains(where: { $0.id == target })
+        else { return [] }
+        var ending = WorkloadEnding()
+        ending.patch = ["replicas": most]
+        return [lease(for: target, ending, after: parent)]
+    }
+
+    private func lease(for heir: WorkloadID, _ ending: WorkloadEnding, after parent: WorkloadLease) -> WorkloadLease {
+        var lease: WorkloadLease = parent
+        (lease.kind, lease.name, lease.uid, lease.ending) = (heir.kind, heir.name, nil, ending)
+        (lease.apiVersion, lease.nodes, lease.writer) = (apiVersion(ofDependent: heir.kind), nil, nil)
+        (lease.size, lease.version, lease.isQueued, lease.isHeld) = (nil, nil, nil, nil)
+        (lease.from, lease.pendingUntil) = (now.withoutFraction, now + WorkloadList.writeTime)
+        return lease
+    }
+
+    func apiVersion(ofDependent kind: TargetKind) -> String {
+        policies.workloadKinds[kind]?.listedVersion ?? (kind == .pod ? "v1" : "apps/v1")
+    }
+}
+
+extension JSONValue {
+    /// Of the spec of an autoscaler. The defaults are those of KEDA.
+    var scaleTarget: WorkloadID? {
+        guard let target = self["scaleTargetRef"], let name = target["name"]?.stringValue else { return nil }
+        let scaled = ChangeTarget(
+            apiVersion: target["apiVersion"]?.stringValue ?? "apps/v1",
+            kind: target["kind"]?.stringValue ?? "Deployment",
+            name: name)
+        return WorkloadID(scaled.kind, name)
+    }
+}
+
+extension WorkloadLease {
+    /// Whether its deleted workload has left objects running that have no end of their own.
+    ///
+    /// An orphan no longer names its owner, so this goes by the names that controllers give. It only decides a report.
+    package func hasOrphans(among surroundings: LeaseReading.Surroundings, beside leases: [WorkloadLease]) -> Bool {
+        let orphans: [PodView] = (surroundings.pods + surroundings.owners).map(PodView.init).filter { view in
+            let object: JSONValue = view.object
+            guard view.name.hasPrefix(name + "-"), object.owners.isEmpty, view.isActive, !object.isFinishedJob,
+                object[path: "spec", "replicas"] != 0, object[path: "spec", "suspend"] != true
+            else { return false }
+            if kind == .cronJob { return id.includes(named: view.name) }
+            return object[path: "metadata", "generateName"] == .string(name + "-")
+                || view.name == "\(name)-\(view.revision ?? "")"
+                || view.labels.contains { $0.key.contains("/") && $0.value == (kind == .job ? uid : name) }
+        }
+        let names: Set<String> = Set(orphans.map(\.name))
+        return !names.isEmpty && !leases.contains { $0.namespace == namespace && names.contains($0.name) }
+    }
+
+    /// For the lease of an autoscaler: its workload, unless that has an end of its own.
+    package func scaledWorkload(in list: WorkloadList) -> WorkloadLease? {
+        list.entries.first { entry in
+            entry.endedAt == nil && entry.isScaled(by: self)
+                && !list.leases.contains { $0.namespace == namespace && $0.id == entry.id && $0.endedAt == nil }
+        }.map { WorkloadLease($0) }
     }
 }

@@ -28,6 +28,8 @@ package struct LeaseReading: Sendable {
     package var problem: String?
     /// Whether the object is another one with the same name, which has an admission of its own.
     package var isAdmittedAgain: Bool = false
+    /// Whether the workload is gone, and pods of its lease run on without an end.
+    package var hasLeftPods: Bool = false
     /// The message of a halt that matches the workload.
     package var halt: String?
     /// Whether another lease of the namespace has just removed replicas, whose pods may still look ready.

@@ -36,10 +36,10 @@ extension LeaseStep {
         {
             return hold(because: "its retention policy would delete volumes")
         }
-        guard lease.ending.isCreated == true else { return shrink(live, by: rest ?? [:], pods, reading) }
         if WorkloadEnding.hasEphemeralVolume(spec ?? [:]) {
             return hold(because: "stopping its pods would delete their ephemeral volumes")
         }
+        guard lease.ending.isCreated == true else { return shrink(live, by: rest ?? [:], pods, reading) }
         if isContested, sinceStop < Self.controllerTime { return hold(because: Self.contested) }
         // Kueue suspends the Job itself, and would undo a suspension until it has seen the deactivation.
         writes = queued.isEmpty ? jobs.map { .suspend(job: $0) } : queued.map { .setActive($0, false) }
@@ -53,13 +53,15 @@ extension LeaseStep {
         // Each further round would only disrupt the owner's pods.
         if isContested { return hold(because: Self.contested) }
         guard let pods else { return wait(because: reading.problem) }
+        if reading.isNeighborShrinking, rest["replicas"] != nil, let need = pods.disruptionNeed, need.isShared {
+            return wait(because: need.text)
+        }
         var rest: JSONValue = rest
-        guard let wanted = rest["replicas"]?.integerValue, let need = pods.disruptionNeed else {
+        guard let wanted = rest["replicas"]?.integerValue, let floor = pods.floor(above: Int(clamping: wanted)) else {
             patch(live, with: rest)
             return noteStop(counts: true)
         }
-        if reading.isNeighborShrinking, need.isShared { return wait(because: need.text) }
-        let fewest: Int = pods.fewestReplicas(from: Int(clamping: wanted))
+        let fewest: Int = floor.replicas
         if fewest < live.number(at: "spec", "replicas") {
             rest["replicas"] = fewest.json
             // Only the replicas that stay are overdue.
@@ -70,7 +72,7 @@ extension LeaseStep {
             patch(live, with: rest)
             noteStop(counts: live.number(at: "spec", "replicas") > earlier.ending.sizes["/replicas"] ?? 0)
         }
-        if fewest > wanted { hold(because: need.text) }
+        if fewest > wanted { hold(because: floor.text) }
     }
 
     private mutating func patch(_ live: JSONValue, with spec: JSONValue) {
@@ -107,6 +109,11 @@ extension LeaseStep {
             return
         }
         if lease.kind == .pod || sinceStop >= Self.controllerTime {
+            // A paused Deployment can leave its ReplicaSets alone, and they would replace each deleted pod.
+            if lease.ending.isCreated == true, !pods.runningReplicaSets.isEmpty {
+                writes = pods.runningReplicaSets.map { .scaleToZero(replicaSet: $0) }
+                return wait(because: "its ReplicaSets keep their pods")
+            }
             let removal = pods.removal
             if let halt = reading.halt, lease.isRevoked != true, !removal.pods.isEmpty { return hold(because: halt) }
             writes = removal.pods.map { .delete(pod: $0.object) }

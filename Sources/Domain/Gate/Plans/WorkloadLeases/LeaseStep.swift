@@ -9,6 +9,7 @@ package struct LeaseStep: Sendable {
         /// A merge patch for the workload.
         case patch(JSONValue)
         case suspend(job: JSONValue)
+        case scaleToZero(replicaSet: JSONValue)
         case delete(pod: JSONValue)
         /// For a Workload of Kueue.
         case setActive(JSONValue, Bool)
@@ -51,15 +52,15 @@ package struct LeaseStep: Sendable {
             if lease.from != nil, lease.endedAt == nil, reading.live != nil, !reading.isAdmittedAgain {
                 leave(because: .replaced)
             }
+            if reading.hasLeftPods { leave(because: .orphaned) }
             close()
             return
         }
-        // Only some labels decide who owns an object. One that has stayed with its owner ends with that, or is kept with it.
+        // Only some labels decide who owns an object. One that is still or again with its owner ends with that, or is kept with it.
         if let owner = lease.formerOwner, live.owners.contains(where: { $0.isController && $0.name == owner }) {
             if !isPending { close() }
             return
         }
-        lease.formerOwner = nil
         let pods: LeasedPods? = reading.surroundings.map { LeasedPods(of: live, lease, among: $0) }
         if lease.isResumed == true, let pods { requeue(pods) }
         guard lease.endedAt == nil || isKeptStopped else {
@@ -130,7 +131,9 @@ package struct LeaseStep: Sendable {
     }
 
     private func hasFinished(_ live: JSONValue) -> Bool {
-        let isDeleted: Bool = live[path: "metadata", "deletionTimestamp"] != nil && lease.dueAt == nil
+        // What it leaves behind shows only when it is gone.
+        let isOrphaning: Bool = live[path: "metadata", "finalizers"]?.arrayValue?.contains("orphan") == true
+        let isDeleted: Bool = live[path: "metadata", "deletionTimestamp"] != nil && lease.dueAt == nil && !isOrphaning
         return isDeleted || live["status"].hasCondition("Complete") || (lease.kind == .job && live.isFinishedJob)
             || (lease.kind == .pod && PodView(live).isFinished)
     }
@@ -216,11 +219,8 @@ package struct LeaseStep: Sendable {
 
     private mutating func price(_ live: JSONValue, _ pods: LeasedPods?, _ costs: LeaseCosts?) {
         var (id, size) = (lease.id, max(live.number(at: "spec", "replicas"), live.number(at: "spec", "parallelism")))
-        if let target = live[path: "spec", "scaleTargetRef"], let name = target["name"]?.stringValue {
-            let scaled = ChangeTarget(
-                apiVersion: target["apiVersion"]?.stringValue ?? "apps/v1", kind: target["kind"]?.stringValue ?? "",
-                name: name)
-            (id, size) = (WorkloadID(scaled.kind, name), live.number(at: "status", "currentReplicas"))
+        if let target = live["spec"]?.scaleTarget {
+            (id, size) = (target, live.number(at: "status", "currentReplicas"))
         }
         (lease.hourly, lease.currency) = (costs?.hourly(of: id), costs?.currency)
         guard lease.ending.isCreated != true, let lasting = lease.ending.patch.compactMap(\.value.integerValue).max()

@@ -78,8 +78,15 @@ struct LeasedPods {
     var isRequeuedByPerson: Bool { queued.contains(where: \.isRequeuedByPerson) }
 
     /// An autoscaler changes the replicas at any time, so it is unknown whether a person has raised or lowered them.
-    var isAutoscaled: Bool {
-        surroundings.autoscalers.contains {
+    var isAutoscaled: Bool { autoscaler != nil }
+
+    var runningReplicaSets: [JSONValue] {
+        ["Deployment", "Rollout"].contains(lease.kind.name)
+            ? owners.filter { $0.number(at: "spec", "replicas") > 0 } : []
+    }
+
+    private var autoscaler: JSONValue? {
+        surroundings.autoscalers.first {
             $0[path: "spec", "scaleTargetRef", "kind"] == .string(lease.kind.name)
                 && $0[path: "spec", "scaleTargetRef", "name"] == .string(lease.name)
         }
@@ -158,8 +165,18 @@ struct LeasedPods {
         return needs.max { $0.pods < $1.pods }
     }
 
+    /// How far it can shrink toward `wanted`, and why no further; nil if no budget or autoscaler has a say.
+    func floor(above wanted: Int) -> (replicas: Int, text: String)? {
+        let fewest: Int = fewestReplicas(from: wanted)
+        // No autoscaler raises a workload from zero.
+        if let autoscaler, case let least = autoscaler.number(at: "spec", "minReplicas"), fewest > 0, least > fewest {
+            return (least, "HorizontalPodAutoscaler \(autoscaler.objectName) requires \(least) replicas")
+        }
+        return disruptionNeed.map { (fewest, $0.text) }
+    }
+
     /// The fewest replicas from `wanted` on that leave the disruption budgets their pods.
-    func fewestReplicas(from wanted: Int) -> Int {
+    private func fewestReplicas(from wanted: Int) -> Int {
         guard let need = disruptionNeed, serving(at: wanted) < need.pods else { return wanted }
         let sizes: [Int] = lease.kind == .statefulSet ? pods.map { position(of: $0) + 1 }.sorted() : [need.pods]
         return min(replicas, sizes.first { serving(at: $0) >= need.pods } ?? replicas)

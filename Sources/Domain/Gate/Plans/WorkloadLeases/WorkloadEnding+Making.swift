@@ -31,7 +31,9 @@ extension WorkloadEnding {
         if change.mostReplicas != nil {
             throw Refusal(message: "an autoscaler sets its replicas; put the lease on the autoscaler")
         }
-        if after[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete" { throw deletesVolumes }
+        if after[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete" || hasEphemeralVolume(after) {
+            throw deletesVolumes
+        }
         return ending
     }
 
@@ -58,6 +60,13 @@ extension WorkloadEnding {
             ending.patch["shutdownAfterJobFinishes"] = true
         }
         return ending
+    }
+
+    /// For a dependent that has lost its owner; nil if Interlock cannot stop its kind.
+    init?(stopping kind: TargetKind) {
+        guard let patch = Self.patch(stopping: kind) else { return nil }
+        self.init()
+        (self.patch, isCreated) = (patch, true)
     }
 
     static func patch(stopping kind: TargetKind) -> JSONObject? {

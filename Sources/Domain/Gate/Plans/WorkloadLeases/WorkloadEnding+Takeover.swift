@@ -8,7 +8,7 @@ import KubeCore
 /// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
     enum Takeover: Hashable {
-        case kept, raised, rewritten, requeued
+        case kept, raised, rewritten, requeued, orphaned
         case synced(tool: String)
         /// Another object has its name.
         case replaced
@@ -20,6 +20,7 @@ extension WorkloadEnding {
             case .rewritten: "a person has changed its containers"
             case .requeued: "a person has activated it in its queue"
             case .synced(let tool): "\(tool) now syncs it at this size"
+            case .orphaned: "somebody has deleted it without its pods"
             case .replaced: "somebody has replaced it"
             }
         }
@@ -66,11 +67,10 @@ extension WorkloadEnding {
         if let tool = writers.first(where: { $0.syncTool != nil && isClaimed(by: $0, in: live) })?.syncTool {
             return .synced(tool: tool)
         }
+        // The time of a manager is that of its last write to any field. Beside a reloader's write, it proves nothing.
+        let authors: [FieldWriter] = writers.filter { $0.hasWritten(after: knownAt) && Self.ownsCode($0) }
         let isRewritten: Bool =
-            hasOtherContainers(live["spec"])
-            && writers.contains {
-                $0.manager.isRunByPerson && $0.hasWritten(after: knownAt) && Self.ownsCode($0)
-            }
+            hasOtherContainers(live["spec"]) && !authors.isEmpty && authors.allSatisfy(\.manager.isRunByPerson)
         if isRewritten { return .rewritten }
         return raisedFields(in: live["spec"]).contains { writers.isSetByPerson(["spec"] + $0) } ? .raised : nil
     }

@@ -166,7 +166,7 @@ extension WorkloadLease {
 
     /// False if agents had added more to the workload before the lease.
     func takesAllBack(of entry: CountedWorkload) -> Bool {
-        ending.isCreated == true || entry.ending.map { $0.patch == ending.patch } ?? true
+        ending.isCreated == true || entry.ending.map { $0.remainder(for: .object(ending.patch)) == nil } ?? true
     }
 
     /// Without a time.
@@ -177,7 +177,7 @@ extension WorkloadLease {
         apiVersion = entry.apiVersion
         name = entry.name
         agent = entry.agent
-        user = entry.user
+        user = entry.isShared ? nil : entry.user
         uid = entry.uid
         ending = entry.ending ?? WorkloadEnding()
     }

@@ -13,6 +13,7 @@ extension WorkloadList {
     )] {
         var released: [(before: CountedWorkload?, held: CountedWorkload)] = []
         leases.admit(input, names: names)
+        noteGeneratedNames(names, of: input.request)
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
                 entries[index].ending?.note(change.after, at: input.context.now)
@@ -27,6 +28,18 @@ extension WorkloadList {
             }
         }
         return released
+    }
+
+    /// The entry of an approved creation has a placeholder for its name until the write arrives.
+    private mutating func noteGeneratedNames(_ names: [String: String], of request: ChangeRequest) {
+        for change in request.changes where change.direct?.verb == .create {
+            guard let name = names[change.name], name != change.target,
+                let index = entries.firstIndex(where: {
+                    $0.endedAt == nil && $0.taskUID == request.uid && $0.change == change.name && $0.kind == change.kind
+                })
+            else { continue }
+            entries[index].name = name
+        }
     }
 
     /// Remembers the owner's size, so that an agent which restores it does not pass for the one that added those replicas.
@@ -131,6 +144,11 @@ extension GateInput {
 }
 
 extension CountedWorkload {
+    static let severalUsers: String = "*"
+
+    /// Whether its ending takes back the increases of more than one agent.
+    var isShared: Bool { user == Self.severalUsers }
+
     mutating func note(ownReplicas own: Int?, after change: TargetChange) {
         ownReplicas = own
         agentReplicas = own == nil ? nil : change.after?["replicas"]?.integerValue.map { Int(clamping: $0) }

@@ -13,6 +13,7 @@ enum DeletionOptions {
         if options["orphanDependents"] == false { policy = policy ?? "Background" }
         // The API server treats a negative period as one second.
         let seconds: Int64? = options["gracePeriodSeconds"]?.integerValue.map { $0 < 0 ? 1 : $0 }
+        if policy == nil, !isMarked(object), leavesPodsByDefault(object, of: kind) { policy = "Orphan" }
         if policy == "Orphan" { unusual["propagationPolicy"] = policy }
         if seconds == 0, hasGracePeriod(object, of: kind) { unusual["gracePeriodSeconds"] = 0 }
         guard isMarked(object) else { return unusual }
@@ -31,6 +32,13 @@ enum DeletionOptions {
     }
 
     private static let orphansByDefault: [TargetKind] = [.job, TargetKind(group: "", name: "ReplicationController")]
+
+    /// kubectl always names a policy, but client libraries do not. The pods of a finished or stopped Job cost nothing.
+    private static func leavesPodsByDefault(_ object: JSONValue, of kind: TargetKind) -> Bool {
+        guard propagation(of: object) == "Background" else { return propagation(of: object) == "Orphan" }
+        let isStopped: Bool = object[path: "spec", "suspend"] == true && object.number(at: "status", "active") == 0
+        return orphansByDefault.contains(kind) && !object.isFinishedJob && !isStopped
+    }
 
     private static func isMarked(_ object: JSONValue) -> Bool {
         object[path: "metadata", "deletionTimestamp"]?.stringValue != nil

@@ -70,6 +70,18 @@ actor LeaseReader {
         return found
     }
 
+    /// All objects of the kind that such a workload owns directly, and of its pods if an operator creates those.
+    func possibleOrphans(of lease: WorkloadLease) async throws -> LeaseReading.Surroundings {
+        var found = LeaseReading.Surroundings()
+        guard ![.pod, .horizontalPodAutoscaler].contains(lease.kind) else { return found }
+        let owner = Self.owners[lease.kind.name]?.first
+        if let owner, let kind = try await kind(owner.kind, in: owner.apiVersion) {
+            found.owners = try await list(kind)
+        }
+        if owner == nil || lease.kind.group.contains(".") { found.pods = try await list(.pod) }
+        return found
+    }
+
     private func kind(_ name: String, in apiVersion: String) async throws -> ResourceKind? {
         let task =
             kinds[[name, apiVersion]]

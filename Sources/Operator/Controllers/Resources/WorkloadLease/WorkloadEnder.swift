@@ -26,6 +26,13 @@ struct WorkloadEnder: Sendable {
         }
         reading.isNeighborShrinking = isNeighborShrinking
         var step = LeaseStep(lease, reading, term: term, at: context.now())
+        if !step.writes.isEmpty, isHeldByHalts, let live = reading.live {
+            do { try await confirmPolicies() } catch {
+                (reading.surroundings, reading.problem) = (nil, reason(error, to: "confirm that no halt holds it"))
+            }
+            reading.halt = halt(of: live)
+            step = LeaseStep(lease, reading, term: term, at: context.now())
+        }
         guard step.writes.isEmpty || context.cluster.workloadLeases.contains(stored) else { return nil }
         for write in step.writes {
             do { try await context.account(.ending).ifNeeded { try await send(write) } } catch {
@@ -43,15 +50,17 @@ struct WorkloadEnder: Sendable {
     private func read(term: LeaseStep.Term?) async throws -> LeaseReading {
         var reading = LeaseReading(live: try await reader.workload(of: lease))
         reading.costs = costs
-        guard let live = reading.live else { return reading }
+        guard let live = reading.live else {
+            if lease.from != nil, lease.endedAt == nil { reading.hasLeftPods = try await hasLeftPods() }
+            return reading
+        }
         if let uid = live[path: "metadata", "uid"]?.stringValue, lease.uid ?? uid != uid {
-            let list = WorkloadList(context.cluster.workloadLedger.current?.status ?? SpendLedgerStatus())
             reading.isAdmittedAgain = list.hasAdmitted(uid, inPlaceOf: lease)
             return reading
         }
         if LeaseStep.needsSurroundings(lease, of: live, term: term, at: context.now()) {
+            if isHeldByHalts { reading.halt = halt(of: live) }
             do {
-                if lease.ending.isCreated != true { reading.halt = try await halt(of: live) }
                 reading.surroundings = try await reader.surroundings(of: live, lease)
             } catch {
                 reading.problem = reason(error, to: "read its pods and what they depend on")
@@ -68,11 +77,28 @@ struct WorkloadEnder: Sendable {
         return reading
     }
 
-    private func halt(of live: JSONValue) async throws -> String? {
+    private var list: WorkloadList {
+        WorkloadList(context.cluster.workloadLedger.current?.status ?? SpendLedgerStatus())
+    }
+
+    private func hasLeftPods() async throws -> Bool {
+        if let scaled = lease.scaledWorkload(in: list) {
+            let lasting: Int64 = lease.ending.patch.compactMap(\.value.integerValue).max() ?? 0
+            return try await reader.workload(of: scaled)?[path: "spec", "replicas"]?.integerValue ?? 0 > lasting
+        }
+        return lease.hasOrphans(among: try await reader.possibleOrphans(of: lease), beside: list.leases)
+    }
+
+    private var isHeldByHalts: Bool { lease.ending.isCreated != true && lease.isRevoked != true }
+
+    private func confirmPolicies() async throws {
         // Any policy of the cluster can change at this moment, and the cache has it a round trip later.
         var isCurrent: Bool = false
         for _ in 0..<4 where !isCurrent { isCurrent = try await pipeline.admission.knowsAllPolicies() }
         guard isCurrent else { throw ControllerError.outdatedPolicies }
+    }
+
+    private func halt(of live: JSONValue) -> String? {
         let ended: JSONValue = live.merging(patch: ["spec": .object(lease.ending.patch)])
         let change: TargetChange = ObjectWrite(from: live, to: ended).change(named: "lease")
         let halt: WriteObjection? = pipeline.admission.objection(
@@ -96,6 +122,10 @@ struct WorkloadEnder: Sendable {
         case .suspend(let job):
             _ = try await client.merge(
                 reference(.job, job), ["metadata": ["uid": uid(job)], "spec": ["suspend": true]], into: .object)
+        case .scaleToZero(let set):
+            let kind = ResourceKind(group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
+            _ = try await client.merge(
+                reference(kind, set), ["metadata": ["uid": uid(set)], "spec": ["replicas": 0]], into: .object)
         case .delete(let pod):
             try await client.delete(reference(.pod, pod), uid: uid(pod).stringValue ?? "", resourceVersion: nil)
         case .setActive(let queued, let isActive):
@@ -128,6 +158,7 @@ extension LeaseStep.Write {
         switch self {
         case .patch: "patch it"
         case .suspend: "suspend its Jobs"
+        case .scaleToZero: "scale its ReplicaSets down"
         case .delete: "delete its pods"
         case .setActive: "patch its Workload in Kueue"
         }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Gate
+import Glibc
 import InterlockAPI
 import InterlockClient
 import InterlockReports
@@ -66,6 +67,8 @@ struct HaltCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        // A reader that closes the pipe early, such as `head`, must not cancel an emergency stop.
+        signal(SIGPIPE, SIG_IGN)
         try await connection.withSession { session in
             if status { return try await showStatus(session) }
             try await halt(session)

@@ -1,0 +1,85 @@
+"""Pods that outlive the object with their end, or that Kubernetes does not stop with it."""
+
+import time
+
+from api import make, require, until
+from grants import GrantStory
+
+
+class LeftoverStory(GrantStory):
+    def leased(self, item):
+        item["metadata"]["annotations"] = {"interlock.dev/lease": f"{self.length}s"}
+        return item
+
+    def expect_end(self, started_at):
+        self.expect_gone(started_at + self.length + self.world.downtime(since=started_at))
+
+    def delete_like_a_library(self, client, item):
+        """Without a propagation policy, Kubernetes orphans the pods of a Job."""
+        return client.send("DELETE", client.path(item))
+
+    def autoscaler(self, replicas):
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "work"}
+        spec = {"scaleTargetRef": target, "minReplicas": replicas, "maxReplicas": replicas}
+        return make("HorizontalPodAutoscaler", "auto", self.name, spec=spec)
+
+    def plain_delete(self):
+        job = self.leased(self.workload("Job", size=3))
+        self.write(lambda: self.agent.create(job))
+        started_at = time.time()
+        self.expect_running()
+        self.write(lambda: self.delete_like_a_library(self.agent, job))
+        self.expect_end(started_at)
+
+    def persons_delete(self):
+        items = [self.leased(self.named(kind, kind.lower())) for kind in ("Job", "StatefulSet", "Deployment")]
+        for item in items:
+            self.write(lambda item=item: self.agent.create(item))
+        self.expect_running()
+
+        def started():
+            leases = self.status(make("SpendLedger", "interlock-workloads"))["leases"]
+            return sum(lease["namespace"] == self.name and "from" in lease for lease in leases)
+
+        until("the leases have begun", lambda: started() == 3, every=3)
+        for item in items:
+            self.person.delete(item, propagationPolicy="Orphan")
+        for item in items:
+            self.expect_message("without its pods", item["metadata"]["name"], seconds=120)
+        self.note = "reported"
+
+    def generated_name(self):
+        self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"allow": [{"kinds": ["Job.batch"]}]}})
+        generated, orphaned = self.workload("Job", size=2), self.named("Job", "orphaned")
+        generated["metadata"]["generateName"] = generated["metadata"].pop("name") + "-"
+        for job in generated, orphaned:
+            self.write(lambda job=job: self.agent.create(job))
+        self.expect_running()
+        self.write(lambda: self.delete_like_a_library(self.agent, orphaned))
+        self.halt()
+        ordered_at = time.time()
+        self.halt("--end-workloads")
+        self.expect_gone(ordered_at)
+
+    def lost_autoscaler(self):
+        self.lasting = 1
+        for item in self.workload("Deployment", size=1), self.autoscaler(1):
+            self.person.create(item)
+        self.write(lambda: self.agent.patch(self.autoscaler(1), self.leased(self.autoscaler(3))))
+        started_at = time.time()
+        self.expect_running()
+        self.write(lambda: self.agent.delete(self.autoscaler(3)))
+        self.refused(lambda: self.agent.create(self.autoscaler(3)), "would keep the leased replicas")
+        self.expect_end(started_at)
+        require(self.pods() == 1, "the owner's own replica was stopped")
+
+    def paused_rollout(self):
+        self.work = self.leased(self.workload("Deployment", size=3))
+        self.write(lambda: self.agent.create(self.work))
+        started_at = time.time()
+        self.expect_running()
+        self.world.kubelets.crashed.add(self.name)
+        self.edit(self.admin.named("Reloader"), env=[{"name": "RELOADED", "value": "1"}])
+        until("the rollout has begun", lambda: self.pods() > 3)
+        self.person.patch(self.work, {"spec": {"paused": True, "strategy": {"type": "Recreate", "rollingUpdate": None}}})
+        self.expect_end(started_at)
