@@ -107,7 +107,7 @@ extension ControllerReport.Fault {
         case .kindUnreadable:
             (
                 .kindUnreadable,
-                "the controller cannot list a kind that costs depend on, so the increases and measurements that need it wait",
+                "the controller cannot list a kind that decisions depend on, so the changes and measurements that need it wait",
                 "the controller's log names the kind; let the controller list and watch it, or repair its API"
             )
         case .noProgress:

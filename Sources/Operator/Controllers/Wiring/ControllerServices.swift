@@ -10,8 +10,6 @@ struct ControllerServices: Sendable {
     let trust: @Sendable () -> TrustBasis
     let reviewer: AccessReviewer
     var agentGroups: [String] = []
-    var isStarting: @Sendable () -> Bool = { false }
-    var unreadAdmissionReason: @Sendable () -> String? = { nil }
     /// See `RetentionReconciler.owesNotification`.
     var owesNotification: @Sendable (ObjectKey, _ uid: String) -> Bool = { _, _ in false }
     let denials = DenialLog()
@@ -32,9 +30,7 @@ struct ControllerServices: Sendable {
     var schedules: Informer<ScheduledTask>?
 
     var approvals: ApprovalVerifier {
-        ApprovalVerifier(
-            context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups, isStarting: isStarting,
-            unreadReason: unreadAdmissionReason)
+        ApprovalVerifier(context: context, trust: trust, reviewer: reviewer, agentGroups: agentGroups)
     }
 
     var admission: AdmissionService {
@@ -72,8 +68,6 @@ extension ControllerServices {
             trust: { [trust = configuration.trustWithoutPolicies] in monitor?.trustBasis ?? trust },
             reviewer: AccessReviewer(clock: clock))
         agentGroups = configuration.expectedAdmission?.agentGroups ?? []
-        isStarting = { monitor?.isStarting ?? false }
-        unreadAdmissionReason = { monitor?.unreadReason }
         self.capacity = capacity
         self.context.fleets = capacity
         nodes = NodeTracker(cluster: cluster, watch: capacity, now: context.now)

@@ -64,8 +64,10 @@ extension Controllers {
             return isConcerned ? [ObjectKey(name: change.key.namespace)] : []
         }
         // A halt can order ends, and its end resumes those that it has paused.
-        workloadLeases.watch(cluster.policies) {
-            $0.changesSpec || $0.changesEndOrder ? WorkloadLeaseReconciler.keys(in: cluster) : []
+        workloadLeases.watch(cluster.policies) { change in
+            guard change.changesSpec || change.changesEndOrder else { return [] }
+            let isConcerned: (String) -> Bool = change.namespaceTest(in: cluster)
+            return WorkloadLeaseReconciler.keys(in: cluster).filter { isConcerned($0.name) }
         }
     }
 
@@ -187,9 +189,15 @@ extension Controllers {
             change.changesLabels ? cluster.pools.store.objects(in: change.key.name).map(\.key) : []
         }
         agents.watch(cluster.policies) { change in
+            guard change.changesSpec else { return [] }
             // The kinds that a policy opens decide which writes of an agent must be checked.
-            let withUsers = cluster.agents.store.objects.filter { $0.document["spec"]?["users"] != nil }
-            return change.changesSpec ? cluster.affected(cluster.agents, by: change) + withUsers.map(\.key) : []
+            let isConcerned: (String) -> Bool = change.namespaceTest(in: cluster)
+            let home: String = cluster.signerFilesNow.namespace
+            let withUsers = cluster.agents.store.objects.filter {
+                $0.document["spec"]?["users"] != nil
+                    && ($0.key.namespace == home || isConcerned($0.key.namespace))
+            }
+            return cluster.affected(cluster.agents, by: change) + withUsers.map(\.key)
         }
         // A shared agent takes its users away from the agents of single namespaces.
         agents.watch(cluster.agents) { change in
@@ -253,5 +261,15 @@ extension Controllers {
                 ObjectKey(namespace: change.key.namespace, name: $0.name)
             }
         }
+    }
+}
+
+extension Change<GuardPolicy> {
+    /// Tells whether the policy may match a namespace, before or after the change.
+    fileprivate func namespaceTest(in cluster: ClusterCache) -> (String) -> Bool {
+        let versions: [CachedObject<GuardPolicy>] =
+            if case .updated(let old, let new) = self { [old, new] } else { [object] }
+        let matches: [PolicyMatch] = versions.map { $0.value?.spec.match ?? PolicyMatch() }
+        return { name in matches.contains { $0.mayCover(namespace: name, labels: cluster.labels(ofNamespace: name)) } }
     }
 }

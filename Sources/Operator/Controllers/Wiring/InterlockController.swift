@@ -113,6 +113,7 @@ public final class InterlockController: Service {
         health = HealthMonitor(
             context: context, leadership: leadership, journal: journal,
             probe: configuration.probesWebhooks ? probe : nil, period: configuration.healthPeriod)
+        health.watch(trust: services.trust)
         if let seen = configuration.seenRestore { health.noteRestore(ofHalts: seen.halts, at: seen.at) }
         escalations = Escalations(
             context: context,

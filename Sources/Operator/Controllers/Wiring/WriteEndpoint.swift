@@ -116,7 +116,8 @@ final class WriteEndpoint: Sendable {
             }
             return (review.response(WriteAnswer()).bytes(), nil)
         }
-        let answer: WriteAnswer = await judge(review) ?? undecided(review, because: failure)
+        let answer: WriteAnswer =
+            await judge(review) ?? undecided(review, because: services.context.cluster.notReadyReason() ?? failure)
         return (review.response(answer).bytes(), review.isProbe ? nil : AnswerKind(answer))
     }
 

@@ -82,7 +82,7 @@ package struct PendingTable {
     }
 
     private static func change(of item: PendingItem) -> String {
-        item.change + (item.obstacle.map { "; no approval can count: \($0)" } ?? "")
+        item.change + (item.obstacle.map { "; it cannot be approved now: \($0)" } ?? "")
     }
 
     private static func text(of eligibility: ApproverEligibility?) -> String {

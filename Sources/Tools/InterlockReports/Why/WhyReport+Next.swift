@@ -46,7 +46,7 @@ extension WhyReport {
             return
                 "revert the write that recorded no user, and edit the spec directly, because an approver could have made that write"
         }
-        if let obstacle = approvals?.obstacle { return "no approval can count: \(obstacle)" }
+        if let obstacle = approvals?.obstacle { return "it cannot be approved now: \(obstacle)" }
         guard let text = approvals?.text, !object.openNeeds.isEmpty else { return "" }
         return "approvals, \(text)"
     }

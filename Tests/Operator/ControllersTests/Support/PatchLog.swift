@@ -1,3 +1,4 @@
+import InterlockAPI
 import InterlockTestKit
 import JSON
 import KubeCore
@@ -11,15 +12,18 @@ import Synchronization
 /// A client with fixed objects that records every patch.
 final class PatchLog: ClusterClient {
     private let objects: [ObjectKey: JSONValue]
+    private let policies: [JSONValue]
     // A mutex: reconcilers write concurrently.
     private let log = Mutex<[JSONValue]>([])
 
-    init(_ objects: [ObjectKey: JSONValue]) { self.objects = objects }
+    init(_ objects: [ObjectKey: JSONValue], policies: [JSONValue] = []) {
+        (self.objects, self.policies) = (objects, policies)
+    }
 
     var patches: [JSONValue] { log.withLock { $0 } }
 
     func get(_ reference: ResourceReference) async throws -> JSONValue? { objects[reference.key] }
-    func metadata(of kind: ResourceKind) async throws -> [JSONValue] { [] }
+    func metadata(of kind: ResourceKind) async throws -> [JSONValue] { kind == GuardPolicy.kind ? policies : [] }
     func create(_ kind: ResourceKind, in namespace: String, _ object: JSONValue) async throws -> JSONValue { object }
     func apply(
         _ reference: ResourceReference, _ manifest: JSONValue, as manager: String, mode: ApplyMode

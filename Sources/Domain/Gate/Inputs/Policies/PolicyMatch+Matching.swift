@@ -59,6 +59,10 @@ extension PolicyMatch {
         min(MatchAnswer(namespaces.isEmpty || namespaces.matchesName(name)), Self.answer(namespaceSelector, labels))
     }
 
+    package func mayCover(namespace: String, labels: [String: String]?) -> Bool {
+        namespaceAnswer(namespace, labels: labels) != .no
+    }
+
     private func requesterAnswer(_ request: ChangeRequest) -> MatchAnswer {
         if users.isEmpty, groups.isEmpty { return .surely }
         var answer = MatchAnswer.no

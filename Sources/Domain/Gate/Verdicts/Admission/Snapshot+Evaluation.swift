@@ -41,6 +41,11 @@ extension GateInput {
             ? nil : NotReady(unreadForPrices + unreadForTotals(withLimits: false))
     }
 
+    /// Whether the request saves money, and none of its changes may add any.
+    package var lowersCost: Bool {
+        !mayAddCost && (estimate.hourlyDelta < .zero || pools.contains { $0.increase(of: .count(.gpus)) < 0 })
+    }
+
     /// A deletion that leaves its pods behind counts, too, because their payer would be lost.
     private var mayAddCost: Bool {
         workloads.grant?.terms.gpus ?? 0 > 0

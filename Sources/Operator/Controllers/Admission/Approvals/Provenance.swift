@@ -20,6 +20,15 @@ struct Provenance: Sendable, Hashable {
         case editor
     }
 
+    struct Claim: Sendable, Hashable {
+        let user: String
+        let groups: [String]
+
+        func isAgent(among agentGroups: [String]) -> Bool {
+            !Set(agentGroups).isDisjoint(with: groups + [AdmissionManifests.group(ofUser: user)])
+        }
+    }
+
     /// The status can store this many old approvals. If there are more, no approval counts until some are removed.
     static let maximumSetAside = 64
 
@@ -35,6 +44,10 @@ struct Provenance: Sendable, Hashable {
     private(set) var coEditors: [String] = []
     /// Why the requester is unknown although the object names one.
     private(set) var unknownRequesterReason: String?
+    /// The requester that the object names, verified or not. It can be false, so it may only restrict.
+    private(set) var claim: Claim?
+    /// Set if the requester or an approval is unverified only because the admission policies are unread.
+    private(set) var doubt: String?
 
     init(
         _ basis: TrustBasis, of metadata: ObjectMeta, earlier: ApprovalStatus?, subject: Subject,
@@ -50,6 +63,14 @@ struct Provenance: Sendable, Hashable {
         if let synced { metadata.annotations = synced.annotations }
         findRequester(subject, metadata: metadata, basis: basis)
         proof?.syncAccount = requester == nil ? nil : synced?.account
+        if basis.unread != nil, case .none(let reason) = basis.trust {
+            // The accounts of sync tools are a part of the admission policies, so an edit can have an unnamed requester.
+            if requester == nil, claim != nil || subject == .editor {
+                doubt = "waiting until Interlock can verify who requested this change: \(reason)"
+            } else if !notes(in: metadata.annotations).isEmpty {
+                doubt = "waiting until Interlock can verify the approvals: \(reason)"
+            }
+        }
     }
 
     /// Finds pending edits by a sync account. Also records the last admitted plan that a task wrote, so that later
@@ -104,6 +125,7 @@ struct Provenance: Sendable, Hashable {
             return
         }
         let groups = Self.first(annotations, subject == .creator ? Self.creatorGroups : Self.editorGroups)
+        claim = Claim(user: user, groups: groups.map(StampedGroups.groups) ?? [])
         let others = subject == .editor ? annotations[Self.alsoChangedBy] : nil
         let digest = ApprovalProof.digest(
             user, groups: groups, others: others, generation: subject == .editor ? metadata.generation : nil)

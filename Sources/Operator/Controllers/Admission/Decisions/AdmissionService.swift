@@ -82,14 +82,13 @@ struct AdmissionService: Sendable {
         }
     }
 
-    /// Whether the cache has exactly the policies that the API server has. Each kind has its own watch, so a change can
+    /// Whether the cache has caught up with the policies of the API server. Each kind has its own watch, so a change can
     /// arrive before an earlier creation, edit or deletion of a policy. See `docs/contributing/decisions/0005`.
     ///
     /// - Parameter listing: one that began after the request had arrived.
-    func knowsAllPolicies(_ listing: PolicyListing? = nil) async throws -> Bool {
-        let listed: [JSONValue] =
-            if let listing { try await listing.value } else { try await context.client.metadata(of: GuardPolicy.kind) }
-        guard context.cluster.hasCompiled(exactly: listed) else { return false }
+    func knowsAllPolicies(_ listing: Task<PolicyListing, any Error>? = nil) async throws -> Bool {
+        let listed: PolicyListing = if let listing { try await listing.value } else { try await context.listPolicies() }
+        guard listed.isKnown(to: context.cluster) else { return false }
         try await context.restoreDeletedPolicies()
         return true
     }
@@ -109,6 +108,3 @@ struct AdmissionService: Sendable {
             ?? agent
     }
 }
-
-/// The metadata of all policies, on its way from the API server.
-typealias PolicyListing = Task<[JSONValue], any Error>

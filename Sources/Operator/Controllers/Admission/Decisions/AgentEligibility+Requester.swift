@@ -5,11 +5,11 @@ import Planning
 
 extension AgentEligibility {
     /// Whether the requester of a task may act as this agent. An agent must be in the admitted `spec.users`; without
-    /// that list, people may act as the agent, even if the requester is unknown.
+    /// that list, people may act as the agent, and so may an unknown requester that the task does not name as an agent.
     func requested(by provenance: Provenance, agentGroups: [String]) -> AgentEligibility {
         guard case .known(let agent) = self else { return self }
         guard let requester = provenance.requester else {
-            guard agent.users != nil else { return self }
+            guard agent.users != nil || provenance.claim?.isAgent(among: agentGroups) == true else { return self }
             switch provenance.trust {
             case .none(let reason):
                 return .waiting("waiting until Interlock can verify who created this task: \(reason)")
@@ -17,8 +17,8 @@ extension AgentEligibility {
             case .unverified: return self
             }
         }
-        let isAgent = !Set(agentGroups).isDisjoint(
-            with: (provenance.requesterGroups ?? []) + [AdmissionManifests.group(ofUser: requester)])
+        let isAgent: Bool = Provenance.Claim(user: requester, groups: provenance.requesterGroups ?? [])
+            .isAgent(among: agentGroups)
         guard isAgent, agent.users == nil || agent.hasUnadmittedUsers else { return self }
         if agent.users?.contains(requester) == true {
             return .waiting("waiting until the edit of AgentConfig \(agent.name) that lists \(requester) is admitted")

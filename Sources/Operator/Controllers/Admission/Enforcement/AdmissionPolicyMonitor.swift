@@ -82,7 +82,10 @@ final class AdmissionPolicyMonitor: Sendable {
     // MARK: Results
 
     var trustBasis: TrustBasis {
-        switch enforcement {
+        if let reason = unreadReason {
+            return .none(reason: reason, unread: stopwatch.elapsed < Self.recordLimit ? .starting : .late)
+        }
+        switch lastComparison {
         case .notInForce(let mismatch): return .none(reason: mismatch.message)
         case .inForce(let versions):
             let record = EnforcementRecord(namespace: settings.namespace, versions: versions)
@@ -99,15 +102,16 @@ final class AdmissionPolicyMonitor: Sendable {
     }
 
     /// Whether the policies are in force, according to the caches and the last probe.
-    var enforcement: EnforcementState {
-        if let reason = unreadPoliciesReason { return Self.unknown(reason) }
+    var enforcement: EnforcementState { unreadPoliciesReason.map(Self.unknown) ?? lastComparison }
+
+    private var lastComparison: EnforcementState {
         let (compared, unenforced) = state.withLock { ($0.compared, $0.unenforced) }
         if let unenforced, case .inForce = compared { return .notInForce(unenforced) }
         return compared ?? Self.unknown(Self.notCompared)
     }
 
     /// Why the caches cannot tell whether the policies are in force; nil if they can, even if the answer is no.
-    var unreadReason: String? {
+    private var unreadReason: String? {
         unreadPoliciesReason ?? (records.hasSynced ? nil : "the record of the admission policies has not been read yet")
     }
 
@@ -147,12 +151,6 @@ final class AdmissionPolicyMonitor: Sendable {
 
     /// How long a leader may take to write the record after the grace period.
     private static let recordLimit = Duration.seconds(10)
-
-    /// Whether the policies and their record are still being read for the first time. That lasts `recordLimit` at most,
-    /// so that a task then gets a status that says why it waits.
-    var isStarting: Bool {
-        stopwatch.elapsed < Self.recordLimit && (!records.hasSynced || state.withLock { $0.compared == nil })
-    }
 
     /// Whether the last probe found that unaltered policies are not enforced.
     var isUnenforced: Bool { state.withLock { $0.unenforced != nil } }

@@ -56,6 +56,13 @@ extension AdmissionPipeline {
     ) throws(NotReady) -> Result<Judgment, AdmissionStop> {
         var result: GateResult = result
         if let doubt = result.input.doubt, !result.standsInDoubt(after: plan.stored.plan) { throw doubt }
+        // The verdict for an unknown requester or approver can differ in both directions. The API server itself names
+        // the author of a direct write.
+        if let doubt = plan.evidence.provenance.doubt, request.subject != .write,
+            !result.isAdmitted || !result.input.lowersCost
+        {
+            throw NotReady(because: doubt)
+        }
         if isStored, let reason = ledgers.unknownSpendReason(for: result.assessment) { throw NotReady(because: reason) }
         let settling = try unsettled(result, plan)
         if let known = words.plan, known.digest == result.assessment.plan.digest,

@@ -35,7 +35,7 @@ struct AdmissionRequest: Sendable {
         /// The names of the task's Jobs, by their changes.
         var jobs: [String: String] = [:]
         /// Set if the policies are already being listed.
-        var policies: PolicyListing?
+        var policies: Task<PolicyListing, any Error>?
     }
 
     enum Basis: Sendable {

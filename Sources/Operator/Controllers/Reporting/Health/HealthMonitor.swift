@@ -18,6 +18,7 @@ final class HealthMonitor: Sendable {
         var machine = HealthMachine()
         var listeners: [Listener] = []
         var hasLostCertificate: @Sendable () -> Bool = { false }
+        var trust: @Sendable () -> TrustBasis = { .unverified }
         var webhooks: WebhookHealth = WebhookHealth()
         var answers: AnswerCounts = AnswerCounts()
         var lostHalts: LostHalts = LostHalts()
@@ -55,6 +56,8 @@ final class HealthMonitor: Sendable {
     func onObservation(_ listener: @escaping Listener) { state.withLock { $0.listeners.append(listener) } }
 
     func watchCertificate(isLost: @escaping @Sendable () -> Bool) { state.withLock { $0.hasLostCertificate = isLost } }
+
+    func watch(trust: @escaping @Sendable () -> TrustBasis) { state.withLock { $0.trust = trust } }
 
     func count(_ answer: AnswerKind) {
         metrics.count(answer)
@@ -140,7 +143,10 @@ final class HealthMonitor: Sendable {
             + stuck(in: cluster.agents, at: observation.now)
         observation.objects += cluster.workloadLeases.compactMap { [now = observation.now] in StuckItem($0, at: now) }
         observation.reported = (journal?.faults ?? []) + (hasLostHalt(at: observation.now) ? [.haltLost] : [])
-        let unread: [UnreadWorkloads] = cluster.workloads.unread.filter { $0.hasLasted(period, at: observation.now) }
+        var unread: [String] = cluster.workloads.unread.filter { $0.hasLasted(period, at: observation.now) }.map(
+            \.message)
+        let basis: TrustBasis = state.withLock { $0.trust }()
+        if basis.unread == .late, case .none(let reason) = basis.trust { unread.append(reason) }
         if !unread.isEmpty { observation.reported.append(.kindUnreadable) }
         let (before, after) = state.withLock { state in
             let before = state.machine.stuck
@@ -150,7 +156,7 @@ final class HealthMonitor: Sendable {
             return (before, state.machine.stuck)
         }
         metrics.record(after, at: observation.now)
-        let problems: [String] = [cacheProblem].compactMap(\.self) + unread.prefix(10).map(\.message)
+        let problems: [String] = [cacheProblem].compactMap(\.self) + unread.prefix(10)
         if observation.isLeading {
             log(after, after: before, cacheProblem: problems.isEmpty ? nil : problems.joined(separator: "; "))
         }

@@ -23,7 +23,7 @@ struct AgentWrite: Sendable {
     /// With the change as the review shows it.
     var request: ChangeRequest
     /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.
-    var policies: PolicyListing?
+    var policies: Task<PolicyListing, any Error>?
 
     let arrivedAt: Timestamp
 

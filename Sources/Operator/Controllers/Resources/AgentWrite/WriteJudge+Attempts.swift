@@ -45,32 +45,44 @@ extension WriteJudge {
 
     private func moveCreation(of write: AgentWrite, from old: String, to new: String, grant: String?) async throws {
         try await pipeline.ledgers.updateWorkloads { $0.moveCreation(from: old, to: new, at: context.now()) }
-        guard let key = grant.map({ ObjectKey(namespace: write.namespace, name: $0) }),
-            let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key))
-        else { return }
-        let task = try AgentTask(json: json)
-        var status: AgentTaskStatus = task.status
-        status.grant?.moveCreation(from: old, to: new)
-        guard try await context.write(status, of: task) != .outdated else {
-            throw ControllerError.outdatedRead("AgentTask \(key)")
+        guard let grant else { return }
+        try await context.grantTurns.lock(of: write.namespace).withLock {
+            _ = try await updateTask(ObjectKey(namespace: write.namespace, name: grant)) {
+                $0.status.grant?.moveCreation(from: old, to: new)
+            }
         }
     }
 
     private func settleStep(
         of key: ObjectKey, holding attempt: WriteAttempt, of write: AgentWrite, as outcome: AttemptOutcome
     ) async throws {
-        guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else { return }
-        let task = try AgentTask(json: json)
-        var status = task.status
-        let name: String? = write.step(in: task)
-        guard let index = status.steps.firstIndex(where: { $0.name == name }), status.steps[index].attempt == attempt
-        else { return }
-        status.steps[index] = WriteMachine.settled(status.steps[index], of: write.write.target, as: outcome)
-        guard try await context.write(status, of: task) != .outdated else {
-            throw ControllerError.outdatedRead("AgentTask \(key)")
+        let update = try await updateTask(key) { task in
+            let name: String? = write.step(in: task)
+            for (index, step) in task.status.steps.enumerated() where step.name == name && step.attempt == attempt {
+                task.status.steps[index] = WriteMachine.settled(step, of: write.write.target, as: outcome)
+            }
         }
         // The event Succeeded includes the only change.
-        if status.steps.count > 1 { context.record(task, TaskEvents.between(task.status, status)) }
+        if let (task, status) = update, status.steps.count > 1 {
+            context.record(task, TaskEvents.between(task.status, status))
+        }
+    }
+
+    /// - Returns: the task as it was, and its new status; nil if it is gone or unchanged.
+    private func updateTask(_ key: ObjectKey, _ change: (inout AgentTask) -> Void) async throws -> (
+        AgentTask, AgentTaskStatus
+    )? {
+        guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
+            return nil
+        }
+        let task = try AgentTask(json: json)
+        var changed: AgentTask = task
+        change(&changed)
+        guard changed.status != task.status else { return nil }
+        guard try await context.write(changed.status, of: task) != .outdated else {
+            throw ControllerError.outdatedRead("AgentTask \(key)")
+        }
+        return (task, changed.status)
     }
 }
 

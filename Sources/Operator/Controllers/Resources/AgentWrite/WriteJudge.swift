@@ -34,8 +34,8 @@ struct WriteJudge: Sendable {
         if let reason = context.cluster.notReadyReason() {
             return review.answer(undecidedBecause: reason, in: context.cluster)
         }
-        let listing: PolicyListing? =
-            review.isDryRun ? nil : Task { try await context.client.metadata(of: GuardPolicy.kind) }
+        let listing: Task<PolicyListing, any Error>? =
+            review.isDryRun ? nil : Task { try await context.listPolicies() }
         context.reviewedUsers.add(review.user)
         let arrival: Timestamp = context.now()
         var write: AgentWrite

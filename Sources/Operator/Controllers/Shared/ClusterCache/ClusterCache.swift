@@ -33,7 +33,7 @@ final class ClusterCache: Sendable {
     /// If the API server has not confirmed a cache for this long, nothing is admitted.
     let staleAfter: Duration
     // Mutexes: informers write these values, and decisions read them.
-    private let compiledVersions = Mutex<[String: (uid: String, generation: Int64)]>([:])
+    private let compiledVersions: Mutex<PolicyGenerations> = Mutex(PolicyGenerations())
     private let compiled = Mutex<[ObjectKey: CompiledPolicy]>([:])
     private let policySet = Mutex<PolicySet>(PolicySet([]))
     private let priceTable = Mutex<PriceTable>(.none)
@@ -101,20 +101,8 @@ final class ClusterCache: Sendable {
     /// Ledgers that have not counted their whole period.
     var openLedgersNow: [SpendLedger] { openLedgers.withLock { $0.all(from: ledgerCache) } }
 
-    /// Whether `policySetNow` has exactly these policies, each in this version or a newer one.
-    ///
-    /// - Parameter policies: objects with their metadata.
-    func hasCompiled(exactly policies: [JSONValue]) -> Bool {
-        compiledVersions.withLock { known in
-            known.count == policies.count
-                && policies.allSatisfy { policy in
-                    guard let metadata = policy["metadata"], let version = known[metadata["name"]?.stringValue ?? ""]
-                    else { return false }
-                    return version.uid == metadata["uid"]?.stringValue
-                        && version.generation >= metadata["generation"]?.integerValue ?? 0
-                }
-        }
-    }
+    /// Those of `policySetNow`.
+    var policyGenerations: PolicyGenerations { compiledVersions.withLock { $0 } }
 
     /// Nil if no policy was deleted a moment ago.
     func settlingPolicies(at now: Timestamp) -> DeletedPolicies.Settling? {
@@ -170,7 +158,7 @@ final class ClusterCache: Sendable {
             if change.changesSpec { compile(change) }
             let generation = change.object.document.integer(at: "metadata", "generation").map { Int64($0) } ?? 0
             let isDeleted = if case .deleted = change { true } else { false }
-            compiledVersions.withLock { $0[change.key.name] = isDeleted ? nil : (change.object.uid, generation) }
+            compiledVersions.withLock { $0.byName[change.key.name] = isDeleted ? nil : (change.object.uid, generation) }
         }
         prices.onChange { [self] change in
             recordUnreadable(change, of: PriceBook.kind)

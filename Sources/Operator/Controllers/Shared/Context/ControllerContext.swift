@@ -21,6 +21,7 @@ struct ControllerContext: Sendable {
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let regressionWarnings: RegressionWarnings = RegressionWarnings()
     let recentEvictions: RecentEvictions = RecentEvictions()
+    let policyLists: PolicyLists = PolicyLists()
     /// Nil without a journal.
     var journal: JournalQueue?
     /// Nil if verdicts are not recorded, as in a preview.

@@ -8,49 +8,54 @@ import Testing
 
 @testable import Controllers
 
-@Suite("A task that arrives while the admission policies are unread")
+@Suite("A change that arrives while the admission policies are unread or missing")
 struct UnreadAdmissionTests {
+    private static let unread = TrustBasis.none(reason: "the list is late", unread: .late)
+    private static let missing = TrustBasis.none(reason: "a policy is missing")
+    private static let interns = GuardPolicy.make("interns") {
+        $0.match.users = ["intern"]
+        $0.bounds = PolicyBounds()
+        $0.bounds?.maxNodesPerPool = 4
+    }
+
+    private func status(ofTaskFor nodes: Int, group: String = "people", under trust: TrustBasis) async throws
+        -> JSONValue?
+    {
+        let task = AgentTask.make("more", in: "n", agent: "devops", changes: [.scale("h100", to: nodes)]) {
+            $0.metadata.annotations = [InterlockKey.requestedBy: "kim", InterlockKey.requestedByGroups: group]
+        }
+        return try await FrozenAdmission(others: [Self.interns, task], trust: trust).status {
+            _ = try await TaskReconciler($0).reconcile(task.key)
+        }
+    }
+
     @Test(
-        "it waits, and is judged for an unknown requester only if the policies are really missing",
+        "a task waits, and is judged for an unknown requester only if the policies are really missing",
         arguments: [true, false])
     func waits(isUnread: Bool) async throws {
-        func stored(_ resource: some CustomResource) -> JSONValue {
-            resource.json.merging(patch: [
-                "metadata": ["uid": .string("uid-\(resource.metadata.name)"), "resourceVersion": "7", "generation": 1]
-            ])
-        }
-        let policy = GuardPolicy.make("interns") {
-            $0.match.users = ["intern"]
-            $0.bounds = PolicyBounds()
-            $0.bounds?.maxNodesPerPool = 3
-        }
-        let pool = GPUNodePool.make("h100", in: "n") {
-            $0.status.admitted = $0.spec
-            $0.status.provider = ProviderObservation()
-            $0.status.observedGeneration = 1
-        }
-        let task = AgentTask.make("more", in: "n", agent: "devops", changes: [.scale("h100", to: 6)]) {
-            $0.metadata.annotations[InterlockKey.requestedBy] = "admin"
-        }
-        let sources = FrozenSources(objects: [
-            GuardPolicy.kind: [stored(policy)], PriceBook.kind: [stored(PriceBook.make())],
-            GPUNodePool.kind: [stored(pool)], AgentTask.kind: [stored(task)],
-            AgentConfig.kind: [stored(AgentConfig.make("devops", in: "n") { $0.status.admitted = $0.spec })],
-            .namespace: [["metadata": ["name": "n", "uid": "n"]]],
-        ])
-        let cluster = ClusterCache(sources: sources, staleAfter: .seconds(330))
-        let running = Task { await cluster.run() }
-        defer { running.cancel() }
-        for cache in cluster.caches { _ = await cache.waitUntilSynced() }
-        let access = PatchLog([pool.key: stored(pool)])
-        let usual = ControllerServices.fixture(on: cluster, access, at: Timestamp(seconds: 1_795_000_000))
-        var services = ControllerServices(
-            context: usual.context, lock: usual.lock, trust: { .none(reason: "not in force") }, reviewer: usual.reviewer
-        )
-        services.unreadAdmissionReason = { isUnread ? "the list is late" : nil }
-        _ = try await TaskReconciler(services).reconcile(task.key)
-        let status = access.patches.last?["status"]
+        let status = try await status(ofTaskFor: 6, under: isUnread ? Self.unread : Self.missing)
         #expect(status?["phase"] == (isUnread ? "Planning" : "Denied"))
         #expect(status?["message"]?.stringValue?.contains(isUnread ? "the list is late" : "interns") == true)
+        #expect(!isUnread || status?["counted"] == nil, "it counts against the limits of an unknown requester")
+    }
+
+    @Test("an agent does not act as an AgentConfig that does not list it", arguments: [unread, missing])
+    func agent(trust: TrustBasis) async throws {
+        let status = try await status(ofTaskFor: 4, group: "ai-agents", under: trust)
+        #expect(status?["message"]?.stringValue?.contains("can verify who created this task") == true)
+    }
+
+    @Test("an edit of a pool waits unless it is a decrease", arguments: [2, 4, 6])
+    func edit(nodes: Int) async throws {
+        var cluster = FrozenAdmission(others: [Self.interns], trust: Self.unread)
+        (cluster.pool.spec.replicas, cluster.pool.metadata.generation) = (nodes, 2)
+        let status = try await cluster.status { [pool = cluster.pool] services in
+            let reconciler = GuardedReconciler(
+                services, informer: services.context.cluster.pools,
+                actuator: PoolActuator(providers: services.providers))
+            _ = try await reconciler.judge(pool, pool.status, now: FrozenAdmission.now)
+        }
+        #expect(status?[path: "admitted", "replicas"] == (nodes == 2 ? .some(2) : .none), "\(status?.text() ?? "")")
+        #expect(status?.text().contains("the list is late") == (nodes > 2), "\(status?.text() ?? "")")
     }
 }

@@ -125,7 +125,7 @@ struct AdmissionPolicyMonitorTests {
             until: { Self.reason($0).contains("have not been read yet") }
         ) { monitor, _ in
             #expect(Self.reason(monitor.trustBasis).contains("have not been read yet"))
-            #expect(monitor.unreadReason?.contains("have not been read yet") == true)
+            #expect(monitor.trustBasis.unread != nil)
         }
     }
 

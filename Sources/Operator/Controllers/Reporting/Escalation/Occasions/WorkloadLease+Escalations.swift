@@ -51,9 +51,10 @@ extension ClusterCache {
     /// - Parameter leases: of one namespace.
     private func routes(for leases: [WorkloadLease], among candidates: [Candidate]) -> [EscalationRoute] {
         let (work, labels) = (leases.map { AgentWork($0) }, labels(ofNamespace: leases[0].namespace))
-        return candidates.filter { match, _ in work.contains { $0.matched(by: match, namespaceLabels: labels) != nil } }
-            .map(
-                \.route)
+        return candidates.filter { match, _ in
+            match.mayCover(namespace: leases[0].namespace, labels: labels)
+                && work.contains { $0.matched(by: match, namespaceLabels: labels) != nil }
+        }.map(\.route)
     }
 }
 

@@ -13,12 +13,26 @@ extension TaskReconciler {
         to task: AgentTask, before action: TaskAction, _ status: inout AgentTaskStatus, now: Timestamp
     ) throws -> Update? {
         guard action == .plan || action == .suspend else { return nil }
-        // Just after the process starts, no requester is verified yet, so all of them would share one allowance. Wait.
-        if approvals.isStarting(), context.cluster.tasks.store[task.key].map(TaskStanding.init)?.isAsking == true {
-            return Update(status: task.status, outcome: .after(.milliseconds(100)), next: .nothing)
+        let basis: TrustBasis = approvals.trust()
+        // While no requester can be verified, all of them would share one allowance.
+        if basis.unread != nil, let standing = context.cluster.tasks.store[task.key].map(TaskStanding.init),
+            standing.isAsking
+        {
+            if basis.unread == .starting {
+                return Update(status: task.status, outcome: .after(.milliseconds(100)), next: .nothing)
+            }
+            // An open task keeps its place, so that its lease can be renewed.
+            guard standing.places.isEmpty else { return nil }
+            guard task.status.phase == nil, case .none(let reason) = basis.trust else {
+                return Update(status: task.status, outcome: .outdatedCache, next: .nothing)
+            }
+            status.enter(
+                .planning, message: "waiting until Interlock can verify who created this task: \(reason)",
+                generation: task.metadata.generation, at: now)
+            return Update(status: status, outcome: .outdatedCache)
         }
         let decision = try context.cluster.requests.decision(on: task.key, version: task.metadata.resourceVersion) {
-            cached, standing, tally in cached.value.map { judge($0, standing, in: tally, now: now) }
+            cached, standing, tally in cached.value.map { judge($0, standing, basis, in: tally, now: now) }
         }
         switch decision {
         case nil: return nil
@@ -44,9 +58,10 @@ extension TaskReconciler {
     }
 
     private func judge(
-        _ task: AgentTask, _ standing: TaskStanding, in tally: RequestTally, now: Timestamp
+        _ task: AgentTask, _ standing: TaskStanding, _ basis: TrustBasis, in tally: RequestTally, now: Timestamp
     ) -> RequestDecision {
-        let asker = asker(of: task, approvals.provenance(of: task, .creator, task.status.approvals))
+        let asker = asker(
+            of: task, Provenance(basis, of: task.metadata, earlier: task.status.approvals, subject: .creator))
         let time = standing.askedAt ?? now
         let excesses =
             task.renewsLease(at: now)

@@ -36,15 +36,8 @@ extension TaskReconciler {
         async throws -> Update
     {
         let generation = task.metadata.generation
-        // Asked before and after the evidence, because a cache can become current or stale in between.
-        let unread: String? = approvals.unreadReason()
         var evidence = await approvals.evidence(on: task, .creator, status.approvals)
-        // A verdict for an unknown requester can differ in both directions, and a task never gets a second one.
-        if evidence.provenance.requester == nil, task.metadata.annotations[InterlockKey.requestedBy] != nil,
-            let reason = unread ?? approvals.unreadReason()
-        {
-            throw NotReady(because: "waiting until Interlock can verify who created this task: \(reason)")
-        }
+        let doubt: NotReady? = evidence.provenance.doubt.map { NotReady(because: $0) }
         let isConfirmed = evidence.provenance.hasNewRequester(after: status.approvals)
         if isConfirmed { try await memory.confirm(evidence.provenance.versions, for: task, with: approvals) }
         // Store the proof even if the task is waiting for something else, so that its requester stays verified when the
@@ -53,6 +46,7 @@ extension TaskReconciler {
         if task.spec.targets.isEmpty, task.spec.grant == nil,
             let proposed = ProposedTask(for: task, in: context.cluster)
         {
+            if let doubt { throw doubt }
             return proposed.follow(status, generation: generation, now: now)
         }
         let hadTerms: Bool = status.approverTerms != nil
@@ -75,6 +69,7 @@ extension TaskReconciler {
             status.outdate(because: cause, generation: generation, at: now)
             return Update(status: status)
         case .denied(let verdict):
+            if let doubt { throw doubt }
             status.plan = nil
             let group: VerdictGroup? = context.group(
                 ofDenial: verdict, of: task, by: evidence.provenance.requester, at: now)
