@@ -270,6 +270,7 @@ class EndStory(Team):
         if self.plot.end == "revocation":
             end = self.reach_end()
         self.expect_message("no longer has an end", "per hour", seconds=REPORT_TIME)
+        until("the pod that a person has added exists", lambda: len(self.observer.of(self.name)) >= self.size)
         self.expect_steady(end + GRACE + 15, lambda: self.pods() >= self.size, "work that was taken over has stopped")
         self.note = "taken over"
 

@@ -28,6 +28,8 @@ FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
 # Seconds between the starts of two stories, and between two restarts of the controller.
 SPACING, UPTIME = 2, 100
+# How long the controller remembers a deleted policy, with a margin.
+SETTLING = 40
 
 
 def tell(world, name, not_before):
@@ -84,7 +86,10 @@ def main():
         print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
         with ThreadPoolExecutor(width) as pool:
             told = [pool.submit(tell, world, name, time.time() + SPACING * place) for place, name in enumerate(names)]
-            while wait(told, timeout=UPTIME * (1 + len(world.outages))).not_done:
+            while wait(told, timeout=UPTIME * (1 + len(world.outages)) - SETTLING).not_done:
+                world.is_restart_near = True
+                if not wait(told, timeout=SETTLING).not_done:
+                    break
                 with world.uptime:
                     world.restart_controller()
     finally:

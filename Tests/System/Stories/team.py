@@ -49,12 +49,8 @@ class Team:
         return patiently(lambda: self.admin.create(item))
 
     def tear_down(self):
-        for item in [*self.owned, make("GuardPolicy", f"interlock-halt-{self.policy}")]:
-            try:
-                if "namespace" not in item["metadata"]:
-                    self.admin.delete(item)
-            except Refusal as refusal:
-                require(refusal.code == 404, str(refusal))
+        items = [*self.owned, make("GuardPolicy", f"interlock-halt-{self.policy}")]
+        self.world.discard([item for item in items if "namespace" not in item["metadata"]])
 
     def workload(self, kind, role="work", size=2, gpus=1, fleet="fixed"):
         labels, limits = {"role": role}, {"cpu": "1", "memory": "1Gi", "nvidia.com/gpu": str(gpus)}

@@ -8,10 +8,11 @@ import secrets
 import subprocess
 import threading
 import time
+from collections import deque
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from api import Client, documents, free_port, make, run, until
+from api import Client, Refusal, documents, free_port, make, require, run, until
 from machines import TYPE, Kubelets, node, start_karpenter
 from observer import Observer
 from queues import start_kueue
@@ -28,6 +29,7 @@ class World:
         self.processes, self.messages, self.outages = {}, [], []
         # The controller does not restart while a story holds this.
         self.uptime = threading.Lock()
+        self.discarded, self.is_restart_near = deque(), False
         self.webhook_port, self.metrics_port = free_port(), free_port()
 
     def set_up(self, nodes):
@@ -104,6 +106,18 @@ class World:
         self.processes["controller"].wait()
         self.start_controller()
         outage[1] = time.time()
+        self.is_restart_near = False
+
+    def discard(self, items):
+        """Deletes them, but not just before a restart: an unknown deleted policy holds the changes of all stories."""
+        self.discarded.extend(items)
+        while not self.is_restart_near:
+            try:
+                self.admin.delete(self.discarded.popleft())
+            except IndexError:
+                return
+            except Refusal as refusal:
+                require(refusal.code == 404, str(refusal))
 
     def downtime(self, since):
         return sum(max(0, min(end, time.time()) - max(start, since)) for start, end in self.outages)
