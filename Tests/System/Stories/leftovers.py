@@ -14,6 +14,13 @@ class LeftoverStory(GrantStory):
     def expect_end(self, started_at):
         self.expect_gone(started_at + self.length + self.world.downtime(since=started_at))
 
+    def expect_leases(self, count):
+        def running():
+            leases = self.status(make("SpendLedger", "interlock-workloads"))["leases"]
+            return sum(item["namespace"] == self.name and "from" in item and "endedAt" not in item for item in leases)
+
+        until(f"{count} leases run", lambda: running() == count, every=3)
+
     def delete_like_a_library(self, client, item):
         """Without a propagation policy, Kubernetes orphans the pods of a Job."""
         return client.send("DELETE", client.path(item))
@@ -36,12 +43,7 @@ class LeftoverStory(GrantStory):
         for item in items:
             self.write(lambda item=item: self.agent.create(item))
         self.expect_running()
-
-        def started():
-            leases = self.status(make("SpendLedger", "interlock-workloads"))["leases"]
-            return sum(lease["namespace"] == self.name and "from" in lease for lease in leases)
-
-        until("the leases have begun", lambda: started() == 3, every=3)
+        self.expect_leases(3)
         for item in items:
             self.person.delete(item, propagationPolicy="Orphan")
         for item in items:
@@ -83,3 +85,16 @@ class LeftoverStory(GrantStory):
         until("the rollout has begun", lambda: self.pods() > 3)
         self.person.patch(self.work, {"spec": {"paused": True, "strategy": {"type": "Recreate", "rollingUpdate": None}}})
         self.expect_end(started_at)
+
+    def owners_replicas(self):
+        self.work = self.person.create(self.workload("Deployment", size=1))
+        more = {"metadata": {"annotations": {"interlock.dev/lease": "1h"}}, "spec": {"replicas": 3}}
+        self.write(lambda: self.agent.patch(self.work, more))
+        self.expect_running()
+        self.expect_leases(1)
+        self.scale(self.person, -2)
+        self.expect_leases(0)
+        self.scale(self.person, +1)
+        listing = self.halt("--end-workloads")
+        require("no record" in listing, f"halt took the owner's replicas for the agent's: {listing}")
+        self.note = "the halt left them"

@@ -58,10 +58,8 @@ NAMED = {
     "second-try": Plot("grant", "second-try"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
-    **{
-        name: Plot("leftover", name)
-        for name in ("plain-delete", "persons-delete", "generated-name", "lost-autoscaler", "paused-rollout")
-    },
+    **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
+    **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},
 }
 
 

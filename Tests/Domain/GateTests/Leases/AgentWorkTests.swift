@@ -89,5 +89,31 @@ struct AgentWorkTests {
         let matches: [JSONValue] = [["users": ["one"]], ["users": ["two"]], ["agents": ["names": ["one"]]], [:]]
         let canEnd = try matches.map { work.matched(by: try PolicyMatch(json: $0), namespaceLabels: nil)?.canEnd }
         #expect(canEnd == [false, false, false, true])
+        let entry = try #require(world.list.entries.first { $0.endedAt == nil })
+        #expect(
+            entry.isWhollyCharged(to: .all)
+                && !entry.isWhollyCharged(to: .agent(namespace: entry.namespace, name: "two")))
+    }
+
+    @Test("an increase after the owner has lowered the workload ends at the owner's size")
+    func raisedAgain() throws {
+        var world = try WriteWorld()
+        for (old, new) in [(4, 6), (1, 4)] {
+            world.record(world.request(WriteWorld.scale(from: old, to: new, gpus: 1)))
+        }
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.lease.ending.patch) == [["replicas": 1]])
+    }
+
+    @Test("the agent's own workload can still be ended after the lease of its autoscaler was taken over")
+    func foreignAutoscaler() {
+        var (entry, lease) = (CountedWorkload(), WorkloadLease())
+        (lease.kind, lease.name, lease.isForeign) = (.horizontalPodAutoscaler, "auto", true)
+        (entry.kind, entry.agent, entry.scaler) = (.statefulSet, "bot", WorkloadScaler())
+        entry.ending = WorkloadEnding(stopping: .statefulSet)
+        entry.scaler?.kind = lease.kind.name
+        entry.scaler?.name = lease.name
+        var list = WorkloadList([entry])
+        list.forgetEnding(of: lease)
+        #expect(AgentWork.all(in: list, currency: nil).map(\.canEnd) == [true])
     }
 }

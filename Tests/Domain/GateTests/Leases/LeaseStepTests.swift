@@ -271,6 +271,7 @@ struct LeaseStepTests {
     @Test("replicas that an autoscaler's minimum would bring back are overdue, and not ended")
     func autoscalerMinimum() {
         var world = LeaseWorld(lasting: 1)
+        #expect([1, 2].map { world.lease.ending.isUndone(byAutoscaler: ["maxReplicas": $0.json]) } == [false, true])
         let target: JSONValue = ["kind": "StatefulSet", "name": "work"]
         world.around.autoscalers = [
             ["metadata": ["name": "auto"], "spec": ["scaleTargetRef": target, "minReplicas": 3]]
@@ -281,5 +282,44 @@ struct LeaseStepTests {
         world.around.autoscalers = []
         world.step()
         #expect(world.replicas == 1)
+    }
+
+    @Test("an orphan that somebody adopts keeps running, which is reported", arguments: ["nightly", nil])
+    func adopted(formerOwner: String?) throws {
+        var world = LeaseWorld(.job)
+        (world.lease.formerOwner, world.lease.ending) = (formerOwner, try #require(WorkloadEnding(stopping: .job)))
+        world.step()
+        world.live["metadata"]?["ownerReferences"] = [["name": "nightly", "controller": true]]
+        #expect(world.reachEnd().writes.isEmpty && world.lease.summary.contains("adopted"))
+    }
+
+    @Test("a person's write just after a reloader's does not pass for a change of the containers", arguments: [0, 600])
+    func afterReloader(seconds: Int) {
+        var world = LeaseWorld()
+        var managers: [JSONValue] = []
+        for manager in ["Reloader", "kubectl"] {
+            world.now = world.now + .seconds(seconds)
+            world.write(LeaseWorld.image("new"), as: manager)
+            managers += world.live[path: "metadata", "managedFields"]?.arrayValue ?? []
+        }
+        world.live["metadata"]?["managedFields"] = .array(managers)
+        #expect(world.lease.isTakenOver(world.live) == (seconds > 0))
+    }
+
+    @Test(
+        "a deleted workload has left pods unless each has a lease; a person's pod with a similar name is none of them")
+    func orphans() {
+        var world = LeaseWorld()
+        let names = ["work-0", "work-1"]
+        world.around.pods = names.map { ["metadata": ["name": $0.json, "generateName": "work-"]] }
+        world.around.pods.append(["metadata": ["name": "work-debug"]])
+        var heirs: [WorkloadLease] = []
+        for name in names {
+            #expect(world.lease.hasOrphans(among: world.around, beside: heirs))
+            var heir = WorkloadLease()
+            heir.name = name
+            heirs.append(heir)
+        }
+        #expect(!world.lease.hasOrphans(among: world.around, beside: heirs))
     }
 }

@@ -162,7 +162,9 @@ public struct WorkloadList: Sendable, Hashable {
             heir.kind = id.kind
             heir.name = id.name
             heir.apiVersion = context.apiVersion(ofDependent: id.kind)
-            heir.ending = entry.ending?.isCreated == true ? WorkloadEnding(stopping: id.kind) : nil
+            heir.ending =
+                entry.ending?.isCreated == true && entry.id.includes(named: id.name)
+                ? WorkloadEnding(stopping: id.kind) : nil
             (heir.agent, heir.user) = (entry.agent, entry.user)
             heir.task = entry.task
             heir.from = entry.from
@@ -320,7 +322,7 @@ extension CountedWorkload {
         // Starting a queued workload carries out the request of whoever queued it.
         agent = (workload.isLeavingQueue ? workload.counted?.agent : nil) ?? request.agent?.name
         user = (workload.isLeavingQueue ? workload.counted?.user : nil) ?? request.requester
-        if let earlier = workload.counted, earlier.ending != nil, earlier.uid ?? uid == uid,
+        if let earlier = workload.counted, workload.earlierEnding != nil,
             earlier.isShared || earlier.agent != agent
         {
             user = Self.severalUsers

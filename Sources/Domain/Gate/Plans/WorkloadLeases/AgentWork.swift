@@ -45,7 +45,8 @@ package struct AgentWork: Sendable, Hashable {
     /// Whether somebody has replaced the workload or taken it over. The controller reads one without a lease only to end it.
     package func isForeign(_ live: JSONValue) -> Bool {
         // Beside an autoscaler, a raise is no takeover, and only the controller finds that out.
-        lease.uid ?? live.objectUID != live.objectUID || ![nil, .raised].contains(lease.ending.takeover(of: live))
+        lease.uid ?? live.objectUID != live.objectUID || lease.hasOwner(live)
+            || ![nil, .raised].contains(lease.ending.takeover(of: live))
     }
 
     /// Nil if a policy does not match it. Groups and risk classes are not recorded, and a doubt must not end anything.

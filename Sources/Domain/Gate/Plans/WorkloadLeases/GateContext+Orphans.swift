@@ -76,6 +76,14 @@ extension JSONValue {
 }
 
 extension WorkloadLease {
+    /// Whether an object that has inherited its end is no orphan after all.
+    func hasOwner(_ live: JSONValue) -> Bool {
+        guard let owner = live.owners.first(where: \.isController) else { return false }
+        // The end that a halt or a budget orders names no former owner. No write has noted a state in an inherited one.
+        return formerOwner.map { $0 == owner.name }
+            ?? (ending.isCreated == true && ending.marks.isEmpty && ending.knownAt == nil)
+    }
+
     /// Whether its deleted workload has left objects running that have no end of their own.
     ///
     /// An orphan no longer names its owner, so this goes by the names that controllers give. It only decides a report.
@@ -90,8 +98,8 @@ extension WorkloadLease {
                 || view.name == "\(name)-\(view.revision ?? "")"
                 || view.labels.contains { $0.key.contains("/") && $0.value == (kind == .job ? uid : name) }
         }
-        let names: Set<String> = Set(orphans.map(\.name))
-        return !names.isEmpty && !leases.contains { $0.namespace == namespace && names.contains($0.name) }
+        let leased: Set<String> = Set(leases.filter { $0.namespace == namespace && $0.isFollowed }.map(\.name))
+        return orphans.contains { !leased.contains($0.name) }
     }
 
     /// For the lease of an autoscaler: its workload, unless that has an end of its own.

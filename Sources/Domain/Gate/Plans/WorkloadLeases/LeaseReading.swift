@@ -26,7 +26,7 @@ package struct LeaseReading: Sendable {
     /// Nil if they are not needed, or if `problem` says why they are unknown.
     package var surroundings: Surroundings?
     package var problem: String?
-    /// Whether the object is another one with the same name, which has an admission of its own.
+    /// Whether another object with its name, or the new owner of an orphan, has an admission of its own.
     package var isAdmittedAgain: Bool = false
     /// Whether the workload is gone, and pods of its lease run on without an end.
     package var hasLeftPods: Bool = false

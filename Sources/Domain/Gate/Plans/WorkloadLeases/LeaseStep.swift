@@ -57,8 +57,10 @@ package struct LeaseStep: Sendable {
             return
         }
         // Only some labels decide who owns an object. One that is still or again with its owner ends with that, or is kept with it.
-        if let owner = lease.formerOwner, live.owners.contains(where: { $0.isController && $0.name == owner }) {
-            if !isPending { close() }
+        if lease.hasOwner(live) {
+            if isPending { return }
+            if lease.uid != nil, lease.endedAt == nil, !reading.isAdmittedAgain { leave(because: .adopted) }
+            close()
             return
         }
         let pods: LeasedPods? = reading.surroundings.map { LeasedPods(of: live, lease, among: $0) }

@@ -14,8 +14,8 @@ extension PlannedLease {
         }
         if let target = change.after?.scaleTarget, target != change.before?.scaleTarget,
             context.commitments.leases.contains(where: {
-                $0.id == target && $0.namespace == request.namespace && $0.endedAt == nil && $0.ending.isCreated != true
-                    && $0.ending.patch["replicas"] != 0
+                $0.id == target && $0.namespace == request.namespace && $0.endedAt == nil
+                    && $0.ending.isUndone(byAutoscaler: change.after)
             })
         {
             throw WorkloadEnding.Refusal(

@@ -117,6 +117,12 @@ extension WorkloadEnding {
         return rest(.object(patch), spec)
     }
 
+    /// No autoscaler raises a workload from zero.
+    func isUndone(byAutoscaler spec: JSONValue?) -> Bool {
+        guard let lasting = patch["replicas"]?.integerValue, lasting > 0 else { return false }
+        return spec?["maxReplicas"]?.integerValue ?? .max > lasting
+    }
+
     /// Whether it suspends the workload, which a queue would undo.
     package var suspends: Bool { patch["suspend"] != nil || patch["runPolicy"] != nil }
 

@@ -8,7 +8,7 @@ import KubeCore
 /// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
     enum Takeover: Hashable {
-        case kept, raised, rewritten, requeued, orphaned
+        case kept, raised, rewritten, requeued, orphaned, adopted
         case synced(tool: String)
         /// Another object has its name.
         case replaced
@@ -21,6 +21,7 @@ extension WorkloadEnding {
             case .requeued: "a person has activated it in its queue"
             case .synced(let tool): "\(tool) now syncs it at this size"
             case .orphaned: "somebody has deleted it without its pods"
+            case .adopted: "somebody else's workload has adopted it"
             case .replaced: "somebody has replaced it"
             }
         }
@@ -67,11 +68,7 @@ extension WorkloadEnding {
         if let tool = writers.first(where: { $0.syncTool != nil && isClaimed(by: $0, in: live) })?.syncTool {
             return .synced(tool: tool)
         }
-        // The time of a manager is that of its last write to any field. Beside a reloader's write, it proves nothing.
-        let authors: [FieldWriter] = writers.filter { $0.hasWritten(after: knownAt) && Self.ownsCode($0) }
-        let isRewritten: Bool =
-            hasOtherContainers(live["spec"]) && !authors.isEmpty && authors.allSatisfy(\.manager.isRunByPerson)
-        if isRewritten { return .rewritten }
+        if hasOtherContainers(live["spec"]), isRewrittenByPerson(among: writers) { return .rewritten }
         return raisedFields(in: live["spec"]).contains { writers.isSetByPerson(["spec"] + $0) } ? .raised : nil
     }
 
@@ -118,6 +115,17 @@ extension WorkloadEnding {
             let steps: [String] = ["spec"] + FieldPath(field.path).steps
             let committed: JSONValue? = Self.value(at: steps, in: manifest)
             return tool.owns(steps) || (committed != nil && committed == Self.value(at: steps, in: live))
+        }
+    }
+
+    /// The time of a manager is that of its last write to any field. It proves nothing if a reloader has written at about the
+    /// same time, before a reading could accept that change.
+    private func isRewrittenByPerson(among writers: [FieldWriter]) -> Bool {
+        let authors: [FieldWriter] = writers.filter { $0.hasWritten(after: knownAt) && Self.ownsCode($0) }
+        let others: [FieldWriter] = authors.filter { !$0.manager.isRunByPerson }
+        return authors.contains { author in
+            author.manager.isRunByPerson
+                && !others.contains { $0.hasWritten(after: author.time.map { $0 + .seconds(-90) }) }
         }
     }
 

@@ -82,8 +82,19 @@ extension WorkloadList {
     package mutating func forgetEnding(of lease: WorkloadLease) {
         for index in entries.indices
         where lease.isOn(entries[index]) && (lease.isForeign == true || lease.takesAllBack(of: entries[index])) {
+            // What happens to an autoscaler does not make the agent's own workload somebody else's.
+            if entries[index].id != lease.id, entries[index].ending?.isCreated == true { continue }
             (entries[index].ending, entries[index].isReleased) = (nil, true)
         }
+    }
+
+    /// Whether the owner that an orphan has again, or the workload after which that is named, is an agent's.
+    package func hasAdmitted(ownerOf orphan: WorkloadLease) -> Bool {
+        func isOwner(_ name: String, in namespace: String) -> Bool {
+            namespace == orphan.namespace && orphan.formerOwner.map { ($0 + "-").hasPrefix(name + "-") } == true
+        }
+        return leases.contains { $0.endedAt == nil && isOwner($0.name, in: $0.namespace) }
+            || entries.contains { $0.endedAt == nil && $0.ending != nil && isOwner($0.name, in: $0.namespace) }
     }
 
     /// Whether an admission has created the object that now has the name of a leased one.
@@ -104,10 +115,16 @@ extension WorkloadChange {
         return isUntouched ? counted?.ownReplicas : nil
     }
 
+    /// Nil if nothing is left of the earlier increases, or if they were to another object with the same name.
+    var earlierEnding: WorkloadEnding? {
+        guard let ending = counted?.ending, counted?.uid ?? change.targetUID == change.targetUID else { return nil }
+        return ending.isCreated == true || change.through != nil || ending.remainder(for: change.before) != nil
+            ? ending : nil
+    }
+
     /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
     func ending(_ kinds: WorkloadKinds, at now: Timestamp) -> WorkloadEnding? {
-        // An ending does not pass to another object with the same name.
-        var earlier: WorkloadEnding? = counted?.uid ?? change.targetUID == change.targetUID ? counted?.ending : nil
+        var earlier: WorkloadEnding? = earlierEnding
         earlier?.note(change.after, at: now)
         let added: WorkloadEnding?
         do throws(WorkloadEnding.Refusal) { added = try .of(change, kinds) } catch {
@@ -148,6 +165,11 @@ extension CountedWorkload {
 
     /// Whether its ending takes back the increases of more than one agent.
     var isShared: Bool { user == Self.severalUsers }
+
+    /// The budget of one agent must not end what another has added.
+    package func isWhollyCharged(to scope: SpendScope) -> Bool {
+        scope.counts(namespace: namespace, agent: isShared ? nil : agent, task: isShared ? nil : task)
+    }
 
     mutating func note(ownReplicas own: Int?, after change: TargetChange) {
         ownReplicas = own

@@ -91,9 +91,14 @@ extension ApprovalVerifier {
     /// An approver revokes a grant with a denial, and whoever may edit its task suspends that.
     func revocation(of task: AgentTask) -> (isRevoked: Bool, by: String?) {
         let provenance: Provenance = provenance(of: task, .creator, task.status.approvals)
-        let notes: [ApprovalAnnotation] =
-            [.apiServer, .unverified].contains(provenance.trust) ? provenance.notes(in: task.metadata.annotations) : []
-        let approver: String? = task.status.grant?.revoker(among: notes)
-        return (approver != nil || task.spec.suspend || task.metadata.isBeingDeleted, approver)
+        let setAside: [String] = provenance.proof?.setAside ?? []
+        let approver: String? = task.status.grant?.revoker(
+            among: provenance.notes(in: task.metadata.annotations).filter {
+                !setAside.contains(UsedApproval.mark(of: $0))
+            })
+        let isVerified: Bool = [.apiServer, .unverified].contains(provenance.trust)
+        // Stopping does not wait for unread policies. Whoever could forge the note could also suspend the task.
+        let isRevoked: Bool = approver != nil && (isVerified || provenance.doubt != nil)
+        return (isRevoked || task.spec.suspend || task.metadata.isBeingDeleted, isVerified ? approver : nil)
     }
 }

@@ -42,9 +42,7 @@ extension SpendLedgerReconciler {
                     in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace),
                     cluster.policySetNow.workloadKinds)
                     && policy.selects(entry.labels)
-                    && exhausted.contains {
-                        $0.scope.counts(namespace: entry.namespace, agent: entry.agent, task: entry.task)
-                    }
+                    && exhausted.contains { entry.isWhollyCharged(to: $0.scope) }
             }.compactMap { WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now) }
             for (index, lease) in list.leases.enumerated() where lease.policy == policy.name && lease.endedAt == nil {
                 guard

@@ -58,6 +58,7 @@ struct WorkloadEnder: Sendable {
             reading.isAdmittedAgain = list.hasAdmitted(uid, inPlaceOf: lease)
             return reading
         }
+        reading.isAdmittedAgain = lease.formerOwner != nil && list.hasAdmitted(ownerOf: lease)
         if LeaseStep.needsSurroundings(lease, of: live, term: term, at: context.now()) {
             if isHeldByHalts { reading.halt = halt(of: live) }
             do {

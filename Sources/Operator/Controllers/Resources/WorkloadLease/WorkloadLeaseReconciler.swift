@@ -190,7 +190,9 @@ struct WorkloadLeaseReconciler: Reconciler {
                 guard let new = steps[old]?.lease ?? updates[old] else { continue }
                 list.leases[index] = new
                 stored.append(steps[old])
-                if old.endedAt == nil, new.endedAt != nil, new.policy != nil || new.message != nil {
+                // Added replicas also end without a message, when their owner removes them.
+                let wasAdded: Bool = new.from != nil && new.ending.isCreated != true
+                if old.endedAt == nil, new.endedAt != nil, new.policy != nil || new.message != nil || wasAdded {
                     list.forgetEnding(of: new)
                 }
             }

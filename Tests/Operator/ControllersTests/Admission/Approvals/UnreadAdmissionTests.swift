@@ -58,4 +58,17 @@ struct UnreadAdmissionTests {
         #expect(status?[path: "admitted", "replicas"] == (nodes == 2 ? .some(2) : .none), "\(status?.text() ?? "")")
         #expect(status?.text().contains("the list is late") == (nodes > 2), "\(status?.text() ?? "")")
     }
+
+    @Test("a revocation stops a grant, and names no unverified approver")
+    func revocation() async throws {
+        var task = AgentTask.make("grant", in: "n", agent: "devops", changes: [])
+        let grant = GrantStatus()
+        task.status.grant = grant
+        task.metadata.annotations[InterlockKey.approvalPrefix + "alice"] =
+            "deny sha256:\(String(repeating: "a", count: 64)) \(grant.revocationMark) wrong data"
+        _ = try await FrozenAdmission(others: [], trust: Self.unread).status { services in
+            let revocation = services.approvals.revocation(of: task)
+            #expect(revocation.isRevoked && revocation.by == nil)
+        }
+    }
 }

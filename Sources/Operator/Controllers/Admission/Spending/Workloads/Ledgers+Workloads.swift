@@ -129,7 +129,10 @@ extension Ledgers {
         var readings: [(entry: CountedWorkload, reading: WorkloadList.Reading)] = []
         for (entry, mayStillBeWritten) in entries {
             do {
-                let live = try await WorkloadReader(context, in: entry.namespace).live(entry)
+                // The controller's own role leaves with the agent's onboarding or its namespace.
+                let live = try await context.account(.ending).ifNeeded {
+                    try await WorkloadReader(context, in: entry.namespace).live(entry)
+                }
                 readings.append(
                     (entry, .init(live: live?.change, startedAt: live?.startedAt, mayStillBeWritten: mayStillBeWritten))
                 )
