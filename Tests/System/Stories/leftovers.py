@@ -39,7 +39,8 @@ class LeftoverStory(GrantStory):
         self.expect_end(started_at)
 
     def persons_delete(self):
-        items = [self.leased(self.named(kind, kind.lower())) for kind in ("Job", "StatefulSet", "Deployment")]
+        names = {"Job": "long" * 15, "StatefulSet": "ranks", "Deployment": "server"}
+        items = [self.leased(self.named(kind, name)) for kind, name in names.items()]
         for item in items:
             self.write(lambda item=item: self.agent.create(item))
         self.expect_running()
@@ -80,11 +81,17 @@ class LeftoverStory(GrantStory):
         self.write(lambda: self.agent.create(self.work))
         started_at = time.time()
         self.expect_running()
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("work"))
+        self.person.patch(make("Pod", pod["metadata"]["name"], self.name), {"metadata": {"labels": {"role": "debug"}}})
+        self.lasting = 1
+        until("the pod is replaced", lambda: self.pods() == 4)
         self.world.kubelets.crashed.add(self.name)
         self.edit(self.admin.named("Reloader"), env=[{"name": "RELOADED", "value": "1"}])
-        until("the rollout has begun", lambda: self.pods() > 3)
-        self.person.patch(self.work, {"spec": {"paused": True, "strategy": {"type": "Recreate", "rollingUpdate": None}}})
+        until("the rollout has begun", lambda: self.pods() > 4)
+        strategy = {"type": "Recreate", "rollingUpdate": None}
+        self.person.patch(self.work, {"spec": {"paused": True, "strategy": strategy}})
         self.expect_end(started_at)
+        self.expect_message("lease has ended", "taken out of it keeps running")
 
     def owners_replicas(self):
         self.work = self.person.create(self.workload("Deployment", size=1))

@@ -122,7 +122,8 @@ package struct GrantMeter: Sendable {
         for lease in leases
         where lease.isForeign != true && lease.from != nil && status.objects.count < GrantStatus.maximumObjects {
             guard let uid = lease.uid,
-                status.objects.updateValue("\(lease.kind.name)/\(lease.name)", forKey: uid) == nil
+                status.objects.updateValue("\(lease.kind.name)/\(lease.name)", forKey: uid) == nil,
+                lease.formerOwner == nil
             else { continue }
             (status.workloadCount, status.writeCount) = (status.workloadCount + 1, status.writeCount + 1)
         }

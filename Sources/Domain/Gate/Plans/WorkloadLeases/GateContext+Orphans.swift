@@ -54,6 +54,7 @@ extension GateContext {
         (lease.kind, lease.name, lease.uid, lease.ending) = (heir.kind, heir.name, nil, ending)
         (lease.apiVersion, lease.nodes, lease.writer) = (apiVersion(ofDependent: heir.kind), nil, nil)
         (lease.size, lease.version, lease.isQueued, lease.isHeld) = (nil, nil, nil, nil)
+        lease.hourly = nil
         (lease.from, lease.pendingUntil) = (now.withoutFraction, now + WorkloadList.writeTime)
         return lease
     }
@@ -84,19 +85,22 @@ extension WorkloadLease {
             ?? (ending.isCreated == true && ending.marks.isEmpty && ending.knownAt == nil)
     }
 
-    /// Whether its deleted workload has left objects running that have no end of their own.
+    /// Whether objects that have left its workload run without an end of their own.
     ///
     /// An orphan no longer names its owner, so this goes by the names that controllers give. It only decides a report.
     package func hasOrphans(among surroundings: LeaseReading.Surroundings, beside leases: [WorkloadLease]) -> Bool {
         let orphans: [PodView] = (surroundings.pods + surroundings.owners).map(PodView.init).filter { view in
             let object: JSONValue = view.object
-            guard view.name.hasPrefix(name + "-"), object.owners.isEmpty, view.isActive, !object.isFinishedJob,
+            guard object.owners.isEmpty, view.isActive, !object.isFinishedJob,
                 object[path: "spec", "replicas"] != 0, object[path: "spec", "suspend"] != true
             else { return false }
             if kind == .cronJob { return id.includes(named: view.name) }
-            return object[path: "metadata", "generateName"] == .string(name + "-")
-                || view.name == "\(name)-\(view.revision ?? "")"
-                || view.labels.contains { $0.key.contains("/") && $0.value == (kind == .job ? uid : name) }
+            if kind == .job, let uid, view.labels.values.contains(uid) { return true }
+            // The API server cuts a generated name, but not its prefix.
+            let prefix: String? = object[path: "metadata", "generateName"]?.stringValue
+            let replicaSet: String = "\(name)-\(view.revision ?? "")"
+            return [name + "-", replicaSet + "-"].contains(prefix) || view.name == replicaSet
+                || (kind.group.contains(".") && view.labels.contains { $0.key.contains("/") && $0.value == name })
         }
         let leased: Set<String> = Set(leases.filter { $0.namespace == namespace && $0.isFollowed }.map(\.name))
         return orphans.contains { !leased.contains($0.name) }

@@ -28,7 +28,7 @@ package struct LeaseReading: Sendable {
     package var problem: String?
     /// Whether another object with its name, or the new owner of an orphan, has an admission of its own.
     package var isAdmittedAgain: Bool = false
-    /// Whether the workload is gone, and pods of its lease run on without an end.
+    /// Whether pods of the lease have left the workload or outlived it, and run without an end.
     package var hasLeftPods: Bool = false
     /// The message of a halt that matches the workload.
     package var halt: String?

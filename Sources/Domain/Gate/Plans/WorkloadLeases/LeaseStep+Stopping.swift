@@ -106,6 +106,7 @@ extension LeaseStep {
             if metadata["annotations"] != nil, lease.kind != .pod { writes = [.patch(["metadata": metadata])] }
             finish()
             lease.message? += pods.jobRemarks
+            if reading.hasLeftPods { lease.message? += "; a pod that somebody has taken out of it keeps running" }
             return
         }
         if lease.kind == .pod || sinceStop >= Self.controllerTime {

@@ -49,7 +49,9 @@ package struct LeaseStep: Sendable {
             guard lease.from != nil || !isPending else { return }
             // Another object has the name, so the creation has failed.
             if lease.from == nil, reading.live != nil { lease.isForeign = true }
-            if lease.from != nil, lease.endedAt == nil, reading.live != nil, !reading.isAdmittedAgain {
+            if lease.from != nil, lease.endedAt == nil, let other = reading.live, !reading.isAdmittedAgain,
+                lease.ending.isCreated == true || hasWork(other, nil)
+            {
                 leave(because: .replaced)
             }
             if reading.hasLeftPods { leave(because: .orphaned) }
@@ -174,6 +176,9 @@ package struct LeaseStep: Sendable {
         lease.release()
         (lease.endedAt, lease.isForeign) = (now, true)
         lease.message = "Interlock leaves it running, because \(takeover.reason)"
+        if takeover == .orphaned, lease.kind == .horizontalPodAutoscaler {
+            lease.message = "it was deleted, so its workload keeps the leased replicas"
+        }
         // Its new pods may not run yet.
         if lease.hourly == .zero { lease.hourly = nil }
     }

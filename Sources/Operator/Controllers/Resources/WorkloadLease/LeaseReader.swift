@@ -70,7 +70,7 @@ actor LeaseReader {
         return found
     }
 
-    /// All objects of the kind that such a workload owns directly, and of its pods if an operator creates those.
+    /// All pods, and all objects of the kind that such a workload owns directly.
     func possibleOrphans(of lease: WorkloadLease) async throws -> LeaseReading.Surroundings {
         var found = LeaseReading.Surroundings()
         guard ![.pod, .horizontalPodAutoscaler].contains(lease.kind) else { return found }
@@ -78,7 +78,7 @@ actor LeaseReader {
         if let owner, let kind = try await kind(owner.kind, in: owner.apiVersion) {
             found.owners = try await list(kind)
         }
-        if owner == nil || lease.kind.group.contains(".") { found.pods = try await list(.pod) }
+        found.pods = try await list(.pod)
         return found
     }
 

@@ -33,6 +33,13 @@ struct WorkloadEnder: Sendable {
             reading.halt = halt(of: live)
             step = LeaseStep(lease, reading, term: term, at: context.now())
         }
+        // A pod that a person has relabeled is not among the workload's own, so the report of the end looks for it.
+        if lease.isStopping, step.lease.endedAt != nil, lease.ending.isCreated == true, reading.surroundings != nil {
+            do { reading.hasLeftPods = try await hasLeftPods() } catch {
+                (reading.surroundings, reading.problem) = (nil, reason(error, to: "look for pods that have left it"))
+            }
+            step = LeaseStep(lease, reading, term: term, at: context.now())
+        }
         guard step.writes.isEmpty || context.cluster.workloadLeases.contains(stored) else { return nil }
         for write in step.writes {
             do { try await context.account(.ending).ifNeeded { try await send(write) } } catch {
