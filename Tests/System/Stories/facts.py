@@ -4,6 +4,7 @@ import csv
 import json
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 from urllib.request import ProxyHandler, Request, build_opener
 
 from api import Failure, free_port, make, require, run
@@ -48,37 +49,60 @@ class FactsStory(GrantStory):
         return found[0].split()[-1] if found else None
 
     def expect_agreement(self, state, gpus):
-        """The outputs are read one after the other, so a count between them makes it try again."""
-        end = time.time() + 150
-        while True:
-            try:
-                return self.compare(state, gpus)
-            except Failure:
-                if time.time() > end:
-                    raise
-                time.sleep(10)
+        for compare in self.compare_rates, self.compare_totals, self.compare_budget, self.compare_grant:
+            between_counts(lambda compare=compare: compare(state, gpus))
 
-    def compare(self, state, gpus):
+    def compare_rates(self, state, gpus):
         status = self.document("status")
         rate = status["hourlyOfPods"].get("USD")
         same_amount("the hourly cost", observer=gpus * GPU_HOURLY, status=rate)
         money = self.page(f"/money?namespace={self.name}")
         require(f"{float(rate):.2f}" in money, f"the console lacks the hourly cost {rate}")
-        (in_console,) = csv.DictReader(self.page(f"/money.csv?namespace={self.name}").splitlines())
-        (in_status,), (in_cost,) = status["costs"]["rows"], self.document("cost")["rows"]
-        (in_budget,) = (row for row in status["costsByPolicy"]["rows"] if row["name"] == self.budget)
+        require(len(status["grants"]) == (state == "Active") and not status["running"], f"status has {status}")
+
+    def compare_totals(self, *_):
+        status, cost, table = at_once(
+            (self.document, "status"), (self.document, "cost"), (self.page, f"/money.csv?namespace={self.name}")
+        )
+        (in_status,), (in_cost,) = status["costs"]["rows"], cost["rows"]
+        (in_console,) = csv.DictReader(table.splitlines())
         for amount in "spent", "forecast":
             same_amount(amount, status=in_status[amount], cost=in_cost[amount], console=in_console[amount])
+
+    def compare_budget(self, *_):
+        status = self.document("status")
+        (in_status,) = status["costs"]["rows"]
+        (in_budget,) = (row for row in status["costsByPolicy"]["rows"] if row["name"] == self.budget)
+        for amount in "spent", "forecast":
             same_amount(amount, budget=in_budget.get(amount), metrics=self.metric(f"interlock_budget_{amount}"))
         same_amount("the forecast", cluster=in_status["forecast"], budget=in_budget["forecast"], within=0.25)
-        (listed,), why = self.document("grant", "list")["items"], self.document("why", "grant")["grant"]
+
+    def compare_grant(self, state, _):
+        commands = (self.document, "grant", "list"), (self.document, "why", "grant")
+        grants, why, page = at_once(*commands, (self.page, f"/agenttask/{self.name}/grant"))
+        (listed,), why = grants["items"], why["grant"]
         same_amount("the grant's spend", listed=listed["grant"]["spent"], why=why["spent"])
-        page = self.page(f"/agenttask/{self.name}/grant")
         same_amount("the grant's spend", why=why["spent"], console=re.search(r"([\d.]+) of 100.00 USD spent", page)[1])
         heading = self.interlock("why", "grant", check=False).splitlines()[0].split()[-1]
         states = [listed["state"], why["state"], heading, re.search(r'class="badge[^>]*>([^<]*)', page)[1]]
         require(set(states) == {state}, f"expected the state {state} everywhere: {states}")
-        require(len(status["grants"]) == (state == "Active") and not status["running"], f"status has {status}")
+
+
+def at_once(*calls):
+    with ThreadPoolExecutor() as pool:
+        return list(pool.map(lambda call: call[0](*call[1:]), calls))
+
+
+def between_counts(compare):
+    """The policies of other stories cause a count every few seconds. One between two reads makes it try again."""
+    end = time.time() + 150
+    while True:
+        try:
+            return compare()
+        except Failure:
+            if time.time() > end:
+                raise
+            time.sleep(3)
 
 
 def same_amount(fact, within=0.0101, **outputs):

@@ -75,7 +75,7 @@ def parse():
     first, share = random.randrange(10**9), options.series // options.width + 1
     seeds = range(first, first + options.series)
     names += [f"s{seed}-{min(seed + share - 1, seeds[-1])}" for seed in seeds[::share]]
-    return names or [*FIXED_SERIES, *NAMED, *map(str, FIXED_SEEDS)], options.width
+    return names or [*FIXED_SERIES, *map(str, FIXED_SEEDS), *NAMED], options.width
 
 
 def main():
