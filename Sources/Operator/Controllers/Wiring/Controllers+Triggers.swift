@@ -4,7 +4,6 @@ import JSON
 import KubeCore
 import KubeRuntime
 import Planning
-import Synchronization
 
 /// Which changes cause which objects to be reconciled.
 extension Controllers {
@@ -45,18 +44,8 @@ extension Controllers {
     }
 
     private func connectWorkloadLeases(_ cluster: ClusterCache) {
-        // Every write of an agent changes this ledger, and concerns the leases of one namespace at most.
-        let seen: Mutex<[WorkloadLease]> = Mutex([])
-        workloadLeases.watch(cluster.ledgers) { change in
-            guard change.key.name == SpendLedger.workloadsName else { return [] }
-            let new: [WorkloadLease] = cluster.workloadLeases
-            let old: [WorkloadLease] = seen.withLock { exchange(&$0, with: new) }
-            guard new != old else { return [] }
-            return new.difference(from: old).map { change in
-                switch change {
-                case .insert(_, let lease, _), .remove(_, let lease, _): ObjectKey(name: lease.namespace)
-                }
-            }
+        cluster.onWorkloadLedgerChange(of: { $0.leases }, in: { $0.namespace }) { [workloadLeases] namespaces in
+            for namespace in namespaces { workloadLeases.enqueue(ObjectKey(name: namespace)) }
         }
         workloadLeases.watch(cluster.tasks) { change in
             let status: PackedJSON? = change.object.document["status"]
@@ -231,7 +220,13 @@ extension Controllers {
         writeLog.onChange(requeue)
         queryErrors.onChange(requeue)
         cluster.agents.onChange { change in if change.changesLabels { requeueAll() } }
-        cluster.ledgers.onChange { change in if change.key.name == SpendLedger.workloadsName { requeueAll() } }
+        cluster.onWorkloadLedgerChange(of: { $0.workloads }, in: { $0.namespace }) { namespaces in
+            for policy in cluster.policySetNow.policies
+            where namespaces.contains(where: { policy.covers(namespace: $0, labels: cluster.labels(ofNamespace: $0)) })
+            {
+                requeue(ObjectKey(name: policy.name))
+            }
+        }
         // Pods change constantly, so these reconciles are delayed and coalesced, too. They also resume changes that
         // were held because of another workload.
         cluster.workloads.onChange { [tasks, pools, policies] in

@@ -205,7 +205,7 @@ package struct ClusterWorkloads: Sendable {
     package mutating func forget(endedBefore time: Timestamp) {
         forgottenBefore = time
         // The last pods of a node pay for it while it is empty, and a later pod must not pass for its first one.
-        for (name, old) in tenants {
+        for (name, old) in tenants where old.pods.values.contains(where: { $0.until != nil }) {
             let node: KnownNode? = nodes[name].flatMap { $0.deletedAt.map { $0 <= time } == true ? nil : $0 }
             let kept: Duration = node?.emptyTime.map { max($0, NodeTenants.launchTime) } ?? .zero
             let rest: [Int: NodeTenants.Tenant] = old.pods.filter { $0.value.until.map { $0 + kept > time } ?? true }

@@ -10,6 +10,7 @@ package struct WorkloadReading: Sendable {
 
     package let kind: TargetKind
     let object: JSONValue
+    let title: String
     /// Those that its selector matches; nil if they were not read.
     package var selected: [PodView]?
     private(set) var configMapChanges: [String: Timestamp] = [:]
@@ -18,15 +19,23 @@ package struct WorkloadReading: Sendable {
     package init(_ kind: TargetKind, _ object: JSONValue) {
         self.kind = kind
         self.object = object
+        title = "\(kind.name) \(object[path: "metadata", "name"]?.stringValue ?? "")"
     }
 
     package var name: String { object[path: "metadata", "name"]?.stringValue ?? "" }
     package var uid: String? { object[path: "metadata", "uid"]?.stringValue }
-    var title: String { "\(kind.name) \(name)" }
     private var status: JSONValue? { object["status"] }
 
     /// It can match more pods than the workload has.
     package var labelQuery: String? { Self.query(for: object[path: "spec", "selector", "matchLabels"]) }
+
+    /// Keeps those that `labelQuery` matches.
+    package mutating func select(from all: [PodView]) {
+        let wanted: [String: String] = object[path: "spec", "selector", "matchLabels"].texts
+        selected = all.filter { pod in
+            wanted.allSatisfy { pod.object[path: "metadata", "labels", $0.key] == .string($0.value) }
+        }
+    }
 
     /// A map of labels as the selector of a list request; nil if it is empty.
     static func query(for selector: JSONValue?) -> String? {

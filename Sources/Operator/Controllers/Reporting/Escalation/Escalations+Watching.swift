@@ -9,8 +9,10 @@ extension Escalations {
         cluster.tasks.onChange { self.check($0, .task($0.key)) }
         cluster.pools.onChange { self.check($0, .pool($0.key)) }
         cluster.agents.onChange { self.check($0, .agent($0.key)) }
-        cluster.ledgers.onChange {
-            if $0.changesAlerts || $0.key.name == SpendLedger.workloadsName { self.check($0, .ledger($0.key)) }
+        cluster.ledgers.onChange { if $0.changesAlerts { self.check($0, .ledger($0.key)) } }
+        cluster.onWorkloadLedgerChange(of: { $0.leases }, in: { $0.namespace }) { [self] _ in
+            let subject: EscalationSubject = .ledger(ObjectKey(name: SpendLedger.workloadsName))
+            if source.hasReceivers(), let uid = source.uid(subject) { check(subject, uid: uid) }
         }
         // A changed policy may match other objects, or have another receiver.
         cluster.policies.onChange { if $0.changesSpec { self.checkAll() } }

@@ -158,10 +158,21 @@ actor WriteObserver {
         async throws -> [WorkloadReading]
     {
         var readings: [WorkloadReading] = []
+        var allPods: [PodView]?
         for kind in watch.kinds {
-            for object in try await context.client.list(kind.inVersion1, in: namespace, labelled: nil) {
-                var reading = WorkloadReading(kind, object)
-                if watch.needsPods(of: reading, isThorough: isThorough, at: context.now()) {
+            let all: [WorkloadReading] = try await context.client.list(kind.inVersion1, in: namespace, labelled: nil)
+                .map {
+                    WorkloadReading(kind, $0)
+                }
+            let needs: [Bool] = all.map { watch.needsPods(of: $0, isThorough: isThorough, at: context.now()) }
+            // The API server reads all pods of the namespace for each list, whatever its selector.
+            if allPods == nil, needs.count(where: \.self) > max(3, all.count / 2) {
+                allPods = try await context.client.list(.pod, in: namespace, labelled: nil).map(PodView.init)
+            }
+            for (var reading, needsPods) in zip(all, needs) {
+                if needsPods, let allPods {
+                    reading.select(from: allPods)
+                } else if needsPods {
                     reading.selected = try await context.client.list(.pod, in: namespace, labelled: reading.labelQuery)
                         .map(PodView.init)
                 }

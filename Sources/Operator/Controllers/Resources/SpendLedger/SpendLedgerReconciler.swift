@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import KubeRuntime
 
@@ -90,7 +91,9 @@ struct SpendLedgerReconciler: Reconciler {
     /// The ledgers of earlier months that are not finalized yet, oldest first.
     private func unfinished(of owner: LedgerOwner, before start: Timestamp) -> [SpendLedger] {
         let ledgers = context.cluster.ledgers.store.objects.compactMap { object -> SpendLedger? in
-            guard case .ledger(let ledger) = context.cluster.ledgerCache[object.key.name] else { return nil }
+            guard object.document.string(at: "spec", "policy") == owner.policy,
+                case .ledger(let ledger) = context.cluster.ledgerCache[object.key.name]
+            else { return nil }
             return owner.owns(ledger) && !ledger.isFinalized && (ledger.spec.end ?? start) <= start ? ledger : nil
         }
         return ledgers.filter { $0.spec.end != nil }.sorted {

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Synchronization
 
 extension ClusterCache {
     /// The workloads to which tasks have added GPUs, including ended entries. An unreadable ledger stops admissions.
@@ -35,5 +36,27 @@ extension ClusterCache {
         // The entry names its payer, which under a grant is another task.
         return task?.document["status"]?["grant"] == nil
             ? nil : tasks.store.objects(in: entry.namespace).first { $0.uid == uid }
+    }
+
+    /// Calls `listener` with the namespaces whose entries in one list have changed. Every write of an agent changes this ledger, and
+    /// concerns only one of them.
+    func onWorkloadLedgerChange<Entry: Equatable & Sendable>(
+        of list: @escaping @Sendable (SpendLedgerStatus) -> [Entry],
+        in namespace: @escaping @Sendable (Entry) -> String,
+        _ listener: @escaping @Sendable (Set<String>) -> Void
+    ) {
+        let seen: Mutex<[Entry]> = Mutex([])
+        ledgers.onChange { [self] change in
+            guard change.key.name == SpendLedger.workloadsName else { return }
+            let new: [Entry] = workloadLedger.current.map { list($0.status) } ?? []
+            let old: [Entry] = seen.withLock { exchange(&$0, with: new) }
+            guard new != old else { return }
+            let changed: [String] = new.difference(from: old).map {
+                switch $0 {
+                case .insert(_, let entry, _), .remove(_, let entry, _): namespace(entry)
+                }
+            }
+            listener(Set(changed))
+        }
     }
 }

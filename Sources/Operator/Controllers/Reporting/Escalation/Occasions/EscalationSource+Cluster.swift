@@ -57,7 +57,7 @@ extension EscalationSource {
                 + cluster.ledgers.store.objects.map { .ledger($0.key) }
                 + [.admissionPolicies, .controller]
         }
-        hasReceivers = { !cluster.escalationRoutes.isEmpty }
+        hasReceivers = { cluster.policySetNow.policies.contains { $0.spec?.escalationRoute(of: $0.name) != nil } }
     }
 }
 
