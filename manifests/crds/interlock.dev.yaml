@@ -13688,6 +13688,29 @@ spec:
                         disguised:
                           description: Whether an agent has written it as another field manager, so that only the annotation interlock.dev/keep takes it over.
                           type: boolean
+                    shares:
+                      description: 'If several agents have added to it: what each has added, earliest first.'
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          agent:
+                            description: Agent that added it.
+                            type: string
+                          user:
+                            description: User of that agent.
+                            type: string
+                          replicas:
+                            description: Its replicas, or its part of a Job's parallelism.
+                            type: integer
+                            format: int64
+                      x-kubernetes-list-type: atomic
+                    largerPods:
+                      description: Whether agents have also added GPUs that the ending does not take back.
+                      type: boolean
+                    formerOwner:
+                      description: 'For an orphan: the workload that the agent deleted without it.'
+                      type: string
                     unapproved:
                       description: 'Sizes before the increases since the last approval, latest first. Maximum: 8 entries.'
                       type: array
@@ -13936,7 +13959,7 @@ spec:
                       type: integer
                       format: int64
                     formerOwner:
-                      description: Controller that a relabeled object may have left. If it has not, the entry is dropped.
+                      description: Controller or autoscaler from which it has inherited its end. If it has that one again, the entry is dropped.
                       type: string
                     currency:
                       description: Currency of that cost.

@@ -459,6 +459,10 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete]
+# Deleting a pod would also delete a claim that it owns.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -101,6 +101,7 @@ package enum Finding: Sendable, Hashable {
     // MARK: Leases of workloads, and grants
 
     case leaseNotPossible(target: String, cause: String)
+    case leaseWouldNotEnd(target: String, cause: String)
     /// `resource` is a plural, such as `GPUs`. `found` includes the grant's other workloads.
     case grantCeilingExceeded(grant: String, resource: String, found: Int, limit: Int)
     case grantSpent(grant: String, limit: Money, currency: String, until: Timestamp)

@@ -153,6 +153,7 @@ package struct FindingSentence: Sendable {
             "\(target) specifies GPUNodePool \(pool), but its pods request \(request); remove one of the two"
         case .jobMissesPool(let target, let pool, let label):
             "\(target) specifies GPUNodePool \(pool), but its pods do not select its nodes; add \(label) with the name of the node group to their nodeSelector"
+        case .leaseWouldNotEnd(let target, let cause): "this change of \(target) conflicts with a lease: \(cause)"
         case .leaseNotPossible(let target, let cause): "\(target) cannot have a lease: \(cause)"
         case .grantCeilingExceeded(let grant, let resource, let found, let limit):
             "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); wait until some have finished, or delete some"

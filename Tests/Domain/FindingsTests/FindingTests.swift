@@ -108,6 +108,7 @@ struct FindingTests {
         .tooManyWorkloads(found: 9, limit: 6),
         .nodesNotLimitable(target: "GPUNodePool h100", gpuClass: "acme-wafer"),
         .concealed(resources: "helm_release.pools", requiresApproval: true),
+        .leaseWouldNotEnd(target: "Deployment web", cause: "it would keep the leased replicas"),
         .leaseNotPossible(target: "StatefulSet db", cause: "ending it would delete volumes"),
         .grantCeilingExceeded(grant: "sweep", resource: "GPUs", found: 24, limit: 16),
         .grantSpent(

@@ -69,6 +69,7 @@ extension FullObjects {
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, labels: {a: b}, gpus: 8, hourly: "80", running: "40",
              scaler: {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, name: s}, pool: n/p, gpusOnPool: 2, unknownGPUs: why,
              observed: true, created: true, waiting: true, user: bot, uid: u, released: true, ownReplicas: 3, agentReplicas: 1,
+             shares: [{agent: a, user: bot, replicas: 2}], largerPods: true, formerOwner: o,
              ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", resumedAt: "2026-11-21T10:08:59Z", disguised: true},
              unknownPrice: why, agent: a, task: t, taskUID: u, change: c, from: "2026-11-21T10:08:59Z", until: "2026-11-21T11:08:59Z",
              endedAt: "2026-11-21T10:09:59Z", unapproved: [{at: "2026-11-21T10:08:59Z", pods: 1, gpus: 2, hourly: "20",

@@ -1,8 +1,9 @@
 """Pods that outlive the object with their end, or that Kubernetes does not stop with it."""
 
 import time
+from functools import partial
 
-from api import make, require, until
+from api import Client, documents, make, require, until
 from grants import GrantStory
 
 
@@ -66,11 +67,7 @@ class LeftoverStory(GrantStory):
 
     def lost_autoscaler(self):
         self.lasting = 1
-        for item in self.workload("Deployment", size=1), self.autoscaler(1):
-            self.person.create(item)
-        self.write(lambda: self.agent.patch(self.autoscaler(1), self.leased(self.autoscaler(3))))
-        started_at = time.time()
-        self.expect_running()
+        started_at = self.lease_autoscaler()
         self.write(lambda: self.agent.delete(self.autoscaler(3)))
         self.refused(lambda: self.agent.create(self.autoscaler(3)), "would keep the leased replicas")
         self.expect_end(started_at)
@@ -105,3 +102,64 @@ class LeftoverStory(GrantStory):
         listing = self.halt("--end-workloads")
         require("no record" in listing, f"halt took the owner's replicas for the agent's: {listing}")
         self.note = "the halt left them"
+
+    def lease_autoscaler(self, **limits):
+        first = self.autoscaler(1)
+        first["spec"] |= limits
+        for item in self.workload("Deployment", size=1), first:
+            self.person.create(item)
+        self.write(lambda: self.agent.patch(first, self.leased(self.autoscaler(3))))
+        started_at = time.time()
+        self.expect_running()
+        return started_at
+
+    def new_autoscaler(self):
+        end = self.lease_autoscaler() + self.length
+        self.write(lambda: self.agent.delete(self.autoscaler(3)))
+        scaler = self.autoscaler(3)
+        scaler["spec"]["minReplicas"] = 1
+        self.person.create(scaler)
+        self.expect_steady(end + 20, lambda: self.pods() == 3, "a person's autoscaler lost its replicas")
+        self.expect_message("no longer has an end", "per hour")
+        self.note = "taken over"
+
+    def lost_ends(self):
+        self.length = 3600
+        self.lease_autoscaler(maxReplicas=3)
+        self.refused(lambda: self.agent.delete(self.autoscaler(3)), "would keep the leased replicas")
+        renamed = self.autoscaler(3)
+        renamed["metadata"]["name"] = "renamed"
+        self.refused(lambda: self.agent.create(renamed), "would keep the leased replicas")
+        server = self.person.create(self.workload("Deployment", "server", size=1))
+        self.write(lambda: self.agent.patch(server, self.leased({"metadata": {}, "spec": {"replicas": 2}})))
+        self.refused(lambda: self.agent.delete(server, propagationPolicy="Orphan"), "would keep the leased replicas")
+        self.note = "refused"
+
+    def owned_volume(self):
+        self.length, pod = 20, self.workload("Pod")
+        pod["spec"]["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
+        uid = self.write(lambda: self.agent.create(self.leased(pod)))["metadata"]["uid"]
+        owned = {"ownerReferences": [{"apiVersion": "v1", "kind": "Pod", "name": "work", "uid": uid}]}
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        claim = self.person.create(make("PersistentVolumeClaim", "data", self.name, owned, spec=spec))
+        self.expect_message("EndOverdue", "PersistentVolumeClaim data", seconds=120)
+        self.person.patch(claim, {"metadata": {"ownerReferences": None}})
+        self.expect_gone(time.time())
+        require("deletionTimestamp" not in self.admin.get(claim)["metadata"], "the end deleted a volume")
+
+    def two_agents(self):
+        user = f"{self.name}-peer"
+        for item in documents(text=self.interlock("agent", "onboard", "peer", "--user", user, "--enforce", user="admin")):
+            self.create(item)
+        peer = Client(self.world.folder, "kubectl", agent=user)
+        self.work = self.person.create(self.workload("Deployment", size=1))
+        for client, size in (self.agent, 3), (peer, 4):
+            self.write(partial(client.patch, self.work, {"spec": {"replicas": size}}, "/scale"))
+        self.size = 4
+        self.expect_running()
+        for policy, lasting in (self.policy, 2), (user, 1):
+            self.policy, self.lasting, ordered_at = policy, lasting, time.time()
+            self.owned.append(make("GuardPolicy", f"interlock-halt-{policy}"))
+            self.halt("--end-workloads")
+            self.expect_gone(ordered_at)
+            self.expect_steady(time.time() + 5, lambda: self.pods() == self.lasting, "another's replica was stopped")

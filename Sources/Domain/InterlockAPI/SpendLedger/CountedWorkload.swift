@@ -40,6 +40,9 @@ public struct CountedWorkload: SchemaObject {
     public var endedAt: Timestamp?
     public var unapproved: [WorkloadStep] = []
     package var ending: WorkloadEnding?
+    package var shares: [AgentShare] = []
+    package var hasLargerPods: Bool?
+    package var formerOwner: String?
 
     public init() {}
 
@@ -84,8 +87,29 @@ public struct CountedWorkload: SchemaObject {
         .optional("endedAt", \.endedAt, "When that ended. The entry stays until every ledger has counted it."),
         .optional("ending", \.ending, "How a budget with onExhausted: EndWorkloads takes back what agents have added."),
         .collection(
+            "shares", \.shares, "If several agents have added to it: what each has added, earliest first.", .atomicItems
+        ),
+        .optional(
+            "largerPods", \.hasLargerPods, "Whether agents have also added GPUs that the ending does not take back."),
+        .optional("formerOwner", \.formerOwner, "For an orphan: the workload that the agent deleted without it."),
+        .collection(
             "unapproved", \.unapproved, "Sizes before the increases since the last approval, latest first.",
             .maximumItems(WorkloadStep.maximumKept), .atomicItems),
+    ]
+}
+
+/// What one of several agents has added to a workload.
+package struct AgentShare: SchemaObject {
+    package var agent: String?
+    package var user: String?
+    package var replicas: Int = 0
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .optional("agent", \.agent, "Agent that added it."),
+        .optional("user", \.user, "User of that agent."),
+        .observed("replicas", \.replicas, "Its replicas, or its part of a Job's parallelism."),
     ]
 }
 
@@ -128,4 +152,6 @@ public struct WorkloadStep: SchemaObject {
 extension SpendLedger {
     /// The ledger that lists the workloads. It has no period; the name of every other ledger has a month.
     public static let workloadsName = "interlock-workloads"
+    /// The name of the whole cluster's ledgers, without the month.
+    package static let clusterName: String = "interlock-all"
 }

@@ -107,7 +107,8 @@ package struct WorkloadLease: SchemaObject {
         .optional("graceSeconds", \.graceSeconds, "Under a grant: the termination grace period of its pods."),
         .optional(
             "formerOwner", \.formerOwner,
-            "Controller that a relabeled object may have left. If it has not, the entry is dropped."),
+            "Controller or autoscaler from which it has inherited its end. If it has that one again, the entry is dropped."
+        ),
         .optional("currency", \.currency, "Currency of that cost."),
         .optional("foreign", \.isForeign, "Whether somebody has taken the workload over, or had it before."),
         .optional("message", \.message, "What Interlock did at the end, or why it cannot end the workload now."),

@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeClient
 import KubeCore
+import KubeRuntime
 
 extension ClusterSession {
     /// Empty until an agent has added to a workload.
@@ -13,7 +14,9 @@ extension ClusterSession {
 
     /// What agents run that a policy may match.
     package func agentWork(matching match: PolicyMatch) async throws -> [AgentWork] {
-        let list: WorkloadList = await measured(try await workloadList())
+        // The estimates are marked as such, so a failed read must not stop an emergency.
+        async let running: [RunningCost]? = try? runningCosts()
+        let list: WorkloadList = try await Self.measured(workloadList(), by: running ?? [])
         var currency: String? = list.leases.lazy.compactMap(\.currency).first
         if currency == nil, !list.entries.isEmpty {
             let books = try await unlessForbidden {
@@ -22,22 +25,32 @@ extension ClusterSession {
             currency = books?.items.first?.string(at: "spec", "currency")
         }
         let labels: [String: [String: String]]? = match.namespaceSelector == nil ? nil : try await namespaceLabels()
-        var found: [AgentWork] = []
-        for case let work? in AgentWork.all(in: list, currency: currency).map({
-            $0.matched(by: match, namespaceLabels: labels?[$0.lease.namespace])
-        }) {
-            let lease: WorkloadLease = work.lease
-            // The controller looks for a takeover again, so a failed read must not stop an emergency.
-            let live: JSONValue? = try? await find(lease.resourceKind, namespace: lease.namespace, name: lease.name)
-            if live.map(work.isForeign) != true { found.append(work) }
+        return await withoutTakeovers(
+            AgentWork.all(in: list, currency: currency).compactMap {
+                $0.matched(by: match, namespaceLabels: labels?[$0.lease.namespace])
+            })
+    }
+
+    private func withoutTakeovers(_ all: [AgentWork]) async -> [AgentWork] {
+        let concurrentReads: Int = 16
+        return await withTaskGroup(of: AgentWork?.self) { group in
+            var foreign: Set<AgentWork?> = []
+            for (index, work) in all.enumerated() {
+                if index >= concurrentReads, let read = await group.next() { foreign.insert(read) }
+                group.addTask { [lease = work.lease] in
+                    // The controller looks for a takeover again, so a failed read must not stop an emergency.
+                    let live: JSONValue? = try? await self.find(
+                        lease.resourceKind, namespace: lease.namespace, name: lease.name)
+                    return live.map(work.isForeign) == true ? work : nil
+                }
+            }
+            for await read in group { foreign.insert(read) }
+            return all.filter { !foreign.contains($0) }
         }
-        return found
     }
 
     /// Replaces the estimates from the admissions with the rates that `status` shows, where the ledger has one for the workload.
-    private func measured(_ list: WorkloadList) async -> WorkloadList {
-        // The estimates are marked as such, so a failed read must not stop an emergency.
-        guard !list.entries.isEmpty, let running = try? await runningCosts() else { return list }
+    private static func measured(_ list: WorkloadList, by running: [RunningCost]) -> WorkloadList {
         let rates = Dictionary(running.map { ([$0.namespace, $0.workload], $0.hourly) }, uniquingKeysWith: +)
         var result = WorkloadList(
             list.entries.map { admitted in
@@ -49,22 +62,15 @@ extension ClusterSession {
         return result
     }
 
-    /// From the cluster-wide ledger that counted last. Each budget and each month has a large ledger too, so only the names are listed.
+    /// From this month's cluster-wide ledger; empty if that is not counting. Even a list of the ledgers' names makes the API server
+    /// decode all of them, which takes too long for an emergency.
     private func runningCosts() async throws -> [RunningCost] {
-        let options = ListOptions(content: .metadata, dropsManagedFields: true)
-        let names: [String] = try await client.listAll(SpendLedger.kind, options: options).objects.map {
-            ObjectKey(of: $0).name
-        }
-        var latest: SpendLedgerStatus?
-        for name in names.filter({ $0.hasPrefix("interlock-all-") }).sorted(by: >) {
-            guard
-                let ledger = try await find(SpendLedger.kind, namespace: nil, name: name).map(SpendLedger.init(json:)),
-                ledger.spec.policy == nil, let through = ledger.status.through
-            else { continue }
-            guard through > latest?.through ?? Timestamp(seconds: 0) else { break }
-            latest = ledger.status
-        }
-        return latest?.running ?? []
+        let now: Timestamp = .systemNow()
+        let name: String = "\(SpendLedger.clusterName)-\(now.description.prefix("2026-11".count))"
+        guard let ledger = try await find(SpendLedger.kind, namespace: nil, name: name).map(SpendLedger.init(json:)),
+            ledger.spec.policy == nil, let through = ledger.status.through, now - through < .seconds(600)
+        else { return [] }
+        return ledger.status.running
     }
 
     /// Has the controller end workloads during the halt of a policy.
@@ -90,14 +96,9 @@ extension ClusterSession {
     /// - Returns: the leases that it does not end now, because they are taken over or overdue; nil after the limit.
     package func confirmEnd(of work: [AgentWork], within limit: Duration) async throws -> [WorkloadLease]? {
         let end: ContinuousClock.Instant = .now + limit
-        let ordered = Set(work.map(\.lease.orderKey))
         while .now < end {
             let list: WorkloadList = try await workloadList()
-            let isWaiting: Bool = AgentWork.all(in: list, currency: nil).contains {
-                $0.canEnd && ordered.contains($0.lease.orderKey)
-                    && ($0.lease.isRevoked != true || $0.lease.message == nil)
-            }
-            guard isWaiting else {
+            if list.hasBegunEnd(of: work) {
                 return work.compactMap { item in list.leases.last { $0.orderKey == item.lease.orderKey } }.filter {
                     $0.isForeign == true || $0.overdueAt != nil
                 }

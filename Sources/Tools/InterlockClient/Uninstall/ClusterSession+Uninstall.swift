@@ -1,4 +1,5 @@
 import ClusterAccess
+import Gate
 import InterlockAPI
 import JSON
 import KubeClient
@@ -25,9 +26,7 @@ extension ClusterSession {
             if kind == AgentTask.kind { removal.runningJobs = objects.flatMap(Removal.runningJobs) }
         }
         if removal.deletesNamespace {
-            let claim = ResourceKind(
-                group: "", version: "v1", kind: "PersistentVolumeClaim", plural: "persistentvolumeclaims")
-            removal.volumes = try await client.listAll(claim, namespace: removal.namespace).objects
+            removal.volumes = try await client.listAll(ResourceKind.volumeClaim, namespace: removal.namespace).objects
                 .map { ObjectKey(of: $0).name }
         }
         let deployment = try await controllerDeployment(in: removal.namespace)

@@ -46,14 +46,22 @@ package struct AgentWorkReport {
     }
 
     private static func state(of item: AgentWork) -> String {
-        if item.isDoubtful, item.isShared {
-            return "several agents have added to it; scale it down yourself, or halt all agents to end it"
-        }
+        var text: String = end(of: item)
+        guard item.canEnd else { return text }
+        let others: Set<String> = Set(item.shares.compactMap(\.agent)).subtracting([item.lease.agent ?? ""])
+        if !others.isEmpty { text += "; that includes the additions of \(others.sorted().joined(separator: ", "))" }
+        return text + (item.hasLargerPods ? "; an agent has also enlarged its pods, so undo that yourself" : "")
+    }
+
+    private static func end(of item: AgentWork) -> String {
         if item.isDoubtful {
             return
                 "it is unknown whether this policy matches it; to end it, halt all agents, or a policy that names this one"
         }
         guard item.canEnd else { return "Interlock cannot take back what the agent added, so undo that yourself" }
+        if item.isPart, !item.isLeased {
+            return "other agents keep what they added; ending the rest \(item.lease.ending.words())"
+        }
         guard item.isLeased else { return "it has no end; ending it \(item.lease.ending.words())" }
         return item.lease.message ?? item.lease.summary
             + (item.lease.ending.isCreated == true ? "" : ", or when the halt ends if that is later")

@@ -75,24 +75,15 @@ struct AgentWorkTests {
         #expect(AgentWork.all(in: world.list, currency: nil).map(\.canEnd) == [true])
     }
 
-    @Test("the halt of one agent lists a workload that two have enlarged, and only the halt of all ends it")
-    func shared() throws {
+    @Test("a halt says so if larger pods remain after the added replicas", arguments: [1, 2])
+    func largerPods(gpus: Int) throws {
         var world = try WriteWorld()
-        for (name, old, new) in [("one", 1, 3), ("two", 3, 4), ("two", 4, 5)] {
-            var request = world.request(WriteWorld.scale(from: old, to: new, gpus: 1))
-            (request.requester, request.agent) = (
-                name, RequestingAgent(name: name, riskClass: .autonomous, isEnabled: true)
-            )
-            world.record(request)
+        func web(_ replicas: Int, _ gpus: Int) -> JSONValue {
+            WriteWorld.web(replicas: replicas, container: ["resources": ["limits": ["nvidia.com/gpu": gpus.json]]])
         }
-        let work = try #require(AgentWork.all(in: world.list, currency: nil).first)
-        let matches: [JSONValue] = [["users": ["one"]], ["users": ["two"]], ["agents": ["names": ["one"]]], [:]]
-        let canEnd = try matches.map { work.matched(by: try PolicyMatch(json: $0), namespaceLabels: nil)?.canEnd }
-        #expect(canEnd == [false, false, false, true])
-        let entry = try #require(world.list.entries.first { $0.endedAt == nil })
-        #expect(
-            entry.isWhollyCharged(to: .all)
-                && !entry.isWhollyCharged(to: .agent(namespace: entry.namespace, name: "two")))
+        world.record(world.request(ObjectWrite(from: web(1, 1), to: web(2, gpus))))
+        world.record(world.request(WriteWorld.scale(from: 2, to: 3, gpus: gpus)))
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.hasLargerPods) == [gpus > 1])
     }
 
     @Test("an increase after the owner has lowered the workload ends at the owner's size")

@@ -284,9 +284,12 @@ struct LeaseStepTests {
         #expect(world.replicas == 1)
     }
 
-    @Test("an orphan that somebody adopts keeps running, which is reported", arguments: ["nightly", nil])
-    func adopted(formerOwner: String?) throws {
+    @Test("an orphan that somebody adopts keeps running, which is reported", arguments: [true, false])
+    func adopted(isEndedByHalt: Bool) throws {
         var world = LeaseWorld(.job)
+        var entry = CountedWorkload()
+        entry.formerOwner = "nightly"
+        let formerOwner = isEndedByHalt ? WorkloadLease(entry).formerOwner : "nightly"
         (world.lease.formerOwner, world.lease.ending) = (formerOwner, try #require(WorkloadEnding(stopping: .job)))
         world.step()
         world.live["metadata"]?["ownerReferences"] = [["name": "nightly", "controller": true]]

@@ -13,7 +13,7 @@ package struct WorkloadRevisions: Sendable {
     /// The kind that has the revisions of a workload of this kind.
     package static func kind(for workload: String) -> ResourceKind {
         workload == "Deployment"
-            ? ResourceKind(group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
+            ? .replicaSet
             : ResourceKind(group: "apps", version: "v1", kind: "ControllerRevision", plural: "controllerrevisions")
     }
 

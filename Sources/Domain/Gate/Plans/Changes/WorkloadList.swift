@@ -137,6 +137,8 @@ public struct WorkloadList: Sendable, Hashable {
             entry.raise(workload, by: request, isApproved: isApproved || request.grant != nil, at: now)
             entry.note(ownReplicas: workload.ownReplicas, after: workload.change)
             entry.ending = workload.ending(context.policies.workloadKinds, at: now)
+            entry.addShare(of: workload)
+            entry.hasLargerPods = workload.outgrows(entry.ending, context.policies.workloadKinds) ? true : nil
             if request.isWriteWithoutTask { entry.reserve(until: now + Self.writeTime, under: request.grant) }
             // If two writes race for one object, either can win, so the larger size is reserved.
             if let other = workload.counted, other.isReserved(at: now),
@@ -165,7 +167,8 @@ public struct WorkloadList: Sendable, Hashable {
             heir.ending =
                 entry.ending?.isCreated == true && entry.id.includes(named: id.name)
                 ? WorkloadEnding(stopping: id.kind) : nil
-            (heir.agent, heir.user) = (entry.agent, entry.user)
+            (heir.agent, heir.user, heir.formerOwner) = (entry.agent, entry.user, entry.name)
+            heir.shares = heir.ending == nil ? [] : Array(entry.shares.prefix(1))
             heir.task = entry.task
             heir.from = entry.from
             entries.append(heir.observed)
@@ -218,6 +221,10 @@ public struct WorkloadList: Sendable, Hashable {
     /// has changed since it was read, or if its pods or nodes are unread.
     public mutating func follow(_ entry: CountedWorkload, _ reading: Reading, in context: GateContext) {
         let live = reading.live
+        if entry.isObserved == true, !entry.shares.isEmpty {
+            if let live { followShares(of: entry, spec: live.after, at: context.now) }
+            return
+        }
         guard entries.contains(entry), let workloads = context.workloads(of: entry.kind, in: entry.namespace) else {
             return
         }
@@ -271,7 +278,7 @@ public struct WorkloadList: Sendable, Hashable {
     }
 
     /// Replaces an entry. If its payer changes, an ended entry keeps the earlier one for the ledgers to charge.
-    private mutating func replace(
+    mutating func replace(
         _ old: CountedWorkload?, by new: CountedWorkload?, at now: Timestamp, keepingPayer: Bool = true
     ) {
         var new = new
@@ -322,11 +329,6 @@ extension CountedWorkload {
         // Starting a queued workload carries out the request of whoever queued it.
         agent = (workload.isLeavingQueue ? workload.counted?.agent : nil) ?? request.agent?.name
         user = (workload.isLeavingQueue ? workload.counted?.user : nil) ?? request.requester
-        if let earlier = workload.counted, workload.earlierEnding != nil,
-            earlier.isShared || earlier.agent != agent
-        {
-            user = Self.severalUsers
-        }
         task = request.taskName
         taskUID = request.uid
         change = workload.change.stepName

@@ -20,6 +20,9 @@ package struct GrantMeter: Sendable {
     /// Up to now, without assumptions.
     private var measured: Money
 
+    /// Without a snapshot, only the clock or a revocation can stop the grant.
+    package init(unmeasured earlier: GrantStatus) { (status, measured) = (earlier, earlier.spent) }
+
     /// While its pods or their nodes are unread, nothing is measured. A later measurement includes that time.
     ///
     /// - Parameter leases: of the grant, including the ended ones.

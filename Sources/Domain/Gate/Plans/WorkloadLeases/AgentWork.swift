@@ -10,10 +10,19 @@ package struct AgentWork: Sendable, Hashable {
     package private(set) var canEnd: Bool
     /// Whether it is unknown if the halted policy is about it.
     package private(set) var isDoubtful: Bool = false
-    /// Nil if they are unknown.
-    private let labels: [String: String]?
-    /// Whether several agents have added to it. Their shares are not recorded.
-    package private(set) var isShared: Bool = false
+    /// Whether it is only the replicas of some agents, in a workload to which others have added too.
+    package private(set) var isPart: Bool = false
+    private let entry: CountedWorkload?
+
+    /// Empty unless several agents have added to the workload.
+    package var shares: [AgentShare] { entry?.id == lease.id ? entry?.shares ?? [] : [] }
+
+    package var hasLargerPods: Bool { entry?.hasLargerPods == true }
+
+    /// How an `EndOrder` names it.
+    fileprivate var orderKeys: [String] { isPart ? shares.map(orderKey(of:)) : [lease.orderKey] }
+
+    private func orderKey(of share: AgentShare) -> String { "\(lease.orderKey)/\(share.agent ?? "")" }
 
     /// Everything with a lease, and everything else to which an agent has added GPUs. The dearest is first.
     package static func all(in list: WorkloadList, currency: String?) -> [AgentWork] {
@@ -25,15 +34,18 @@ package struct AgentWork: Sendable, Hashable {
         for var lease in running {
             lease.currency = lease.currency ?? currency
             let entry: CountedWorkload? = entries.first(where: lease.isOn)
-            found[lease.orderKey] = AgentWork(
-                lease: lease, isLeased: true, canEnd: true, labels: entry?.labels, isShared: entry?.isShared == true)
+            if let entry, entry.id == lease.id, !lease.takesAllBack(of: entry) {
+                // The entry no longer has the share that is being ended.
+                guard lease.isRevoked == true else { continue }
+                found["\(lease.orderKey)/\(lease.agent ?? "")"] = AgentWork(
+                    lease: lease, isLeased: true, canEnd: true, isPart: true, entry: nil)
+                continue
+            }
+            found[lease.orderKey] = AgentWork(lease: lease, isLeased: true, canEnd: true, entry: entry)
         }
         for entry in entries where !running.contains(where: { $0.isOn(entry) && $0.takesAllBack(of: entry) }) {
-            var lease = WorkloadLease(entry)
-            (lease.hourly, lease.currency) = (entry.hourly > .zero ? entry.hourly : nil, currency)
-            found[lease.orderKey] = AgentWork(
-                lease: lease, isLeased: false, canEnd: entry.ending != nil, labels: entry.labels,
-                isShared: entry.isShared)
+            let work = AgentWork(entry, currency: currency)
+            found[work.lease.orderKey] = work
         }
         return found.values.sorted {
             ($1.lease.hourly ?? .zero, $0.lease.namespace, $0.lease.title) < (
@@ -49,37 +61,68 @@ package struct AgentWork: Sendable, Hashable {
             || ![nil, .raised].contains(lease.ending.takeover(of: live))
     }
 
-    /// Nil if a policy does not match it. Groups and risk classes are not recorded, and a doubt must not end anything.
-    package func matched(by whole: PolicyMatch, namespaceLabels: [String: String]?) -> AgentWork? {
+    /// What a policy matches of it; nil if that is nothing. A doubt must not end anything.
+    package func matched(by match: PolicyMatch, namespaceLabels: [String: String]?) -> AgentWork? {
+        func isMatched(_ agent: String?, _ user: String?) -> Bool? {
+            self.isMatched(by: match, agent: agent, user: user, namespaceLabels: namespaceLabels)
+        }
+        let answers: [Bool?] =
+            shares.isEmpty ? [isMatched(lease.agent, lease.user)] : shares.map { isMatched($0.agent, $0.user) }
+        if answers.contains(true) { return part { isMatched($0.agent, $0.user) == true } }
+        var work: AgentWork = self
+        (work.isDoubtful, work.canEnd) = (true, false)
+        return answers.contains(nil) ? work : nil
+    }
+
+    /// Nil if that is unknown, because groups and risk classes are not recorded.
+    private func isMatched(by whole: PolicyMatch, agent: String?, user: String?, namespaceLabels: [String: String]?)
+        -> Bool?
+    {
         var match: PolicyMatch = whole
         match.agents?.riskClasses = []
-        if lease.agent == nil || isShared { match.agents = nil }
-        if labels == nil { match.objectSelector = nil }
+        if agent == nil { match.agents = nil }
+        if entry == nil { match.objectSelector = nil }
         let request = ChangeRequest(
-            uid: "", namespace: lease.namespace, namespaceLabels: namespaceLabels,
-            requester: isShared ? nil : lease.user,
-            agent: RequestingAgent(name: lease.agent ?? "", riskClass: .autonomous, isEnabled: true), changes: [])
+            uid: "", namespace: lease.namespace, namespaceLabels: namespaceLabels, requester: user,
+            agent: RequestingAgent(name: agent ?? "", riskClass: .autonomous, isEnabled: true), changes: [])
         let answer: MatchAnswer = match.answer(for: request)
         guard answer != .no,
             match.covers(
-                lease.kind, labels: labels ?? [:], namespace: lease.namespace, namespaceLabels: namespaceLabels)
-        else { return nil }
-        var work: AgentWork = self
-        work.isDoubtful = answer != .surely || match != whole
-        work.canEnd = canEnd && !work.isDoubtful
-        return work
+                lease.kind, labels: entry?.labels ?? [:], namespace: lease.namespace, namespaceLabels: namespaceLabels)
+        else { return false }
+        return answer == .surely && match == whole ? true : nil
+    }
+
+    /// What an order names of it; nil if that is nothing.
+    fileprivate func named(in ordered: Set<String>) -> AgentWork? {
+        if ordered.contains(lease.orderKey) { return self }
+        return shares.isEmpty ? nil : part { ordered.contains(orderKey(of: $0)) }
+    }
+
+    private func part(where isEnded: (AgentShare) -> Bool) -> AgentWork? {
+        guard !shares.isEmpty else { return self }
+        guard let part = entry?.part(where: isEnded) else { return nil }
+        var work = AgentWork(part, currency: lease.currency)
+        work.isPart = true
+        return part == entry ? self : work
     }
 }
 
 extension AgentWork {
-    package init(_ lease: WorkloadLease) { self.init(lease: lease, isLeased: true, canEnd: true, labels: nil) }
+    package init(_ lease: WorkloadLease) { self.init(lease: lease, isLeased: true, canEnd: true, entry: nil) }
+
+    private init(_ entry: CountedWorkload, currency: String?) {
+        var lease = WorkloadLease(entry)
+        (lease.hourly, lease.currency) = (entry.hourly > .zero ? entry.hourly : nil, currency)
+        self.init(lease: lease, isLeased: false, canEnd: entry.ending != nil, entry: entry)
+    }
 }
 
 /// A person's order to end workloads, as an annotation of a halted policy. It names each workload that the person saw, and the
 /// generation of the policy, so that it does not apply to a later halt.
 package enum EndOrder {
     package static func text(for work: [AgentWork], on policy: ObjectMeta) -> String {
-        ([binding(to: policy)] + work.map(\.lease.orderKey)).joined(separator: " ")
+        ([binding(to: policy)] + work.flatMap(\.orderKeys)).joined(separator: " ")
     }
 
     package static func workloads(endedBy policy: GuardPolicy) -> [String] {
@@ -92,16 +135,36 @@ package enum EndOrder {
 }
 
 extension WorkloadList {
+    /// Whether the controller has taken the first step of each ordered end.
+    package func hasBegunEnd(of work: [AgentWork]) -> Bool {
+        let keys: Set<String> = Set(work.map(\.lease.orderKey))
+        return unrevoked(Set(work.flatMap(\.orderKeys))).isEmpty
+            && !leases.contains {
+                $0.isRevoked == true && $0.endedAt == nil && $0.message == nil && keys.contains($0.orderKey)
+            }
+    }
+
+    private func unrevoked(_ ordered: Set<String>) -> [AgentWork] {
+        AgentWork.all(in: self, currency: nil).filter { $0.lease.isRevoked != true }.compactMap {
+            $0.named(in: ordered)
+        }
+        .filter(\.canEnd)
+    }
+
     /// Makes the ordered ends of one namespace due, without a notice.
     package mutating func revoke(_ ordered: Set<String>, in namespace: String, at now: Timestamp) {
-        for work in AgentWork.all(in: self, currency: nil)
-        where work.canEnd && work.lease.namespace == namespace && ordered.contains(work.lease.orderKey)
-            && work.lease.isRevoked != true
-        {
+        var local = WorkloadList(entries.filter { $0.namespace == namespace })
+        local.leases = leases.filter { $0.namespace == namespace }
+        for work in local.unrevoked(ordered) {
             var lease: WorkloadLease = work.lease
             (lease.isRevoked, lease.policy, lease.stops, lease.overdueAt, lease.message) = (true, nil, nil, nil, nil)
             (lease.from, lease.until) = (lease.from ?? now, lease.until ?? now)
             (lease.dueAt, lease.cause) = (lease.dueAt ?? now, "a person has ended it during a halt")
+            if work.isPart, let index = entries.firstIndex(where: { $0.endedAt == nil && lease.isOn($0) }) {
+                entries[index].remove(of: work.shares.map(\.agent), beside: &leases)
+                leases.append(lease)
+                continue
+            }
             let others: [WorkloadLease] = leases.filter { $0.endedAt == nil && $0.orderKey == lease.orderKey }
             if let granted = others.first(where: { $0.grant != nil }) {
                 (lease.grant, lease.task) = (granted.grant, granted.task)

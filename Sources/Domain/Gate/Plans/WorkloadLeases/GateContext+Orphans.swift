@@ -46,7 +46,9 @@ extension GateContext {
         else { return [] }
         var ending = WorkloadEnding()
         ending.patch = ["replicas": most]
-        return [lease(for: target, ending, after: parent)]
+        var lease: WorkloadLease = lease(for: target, ending, after: parent)
+        lease.formerOwner = parent.name
+        return [lease]
     }
 
     private func lease(for heir: WorkloadID, _ ending: WorkloadEnding, after parent: WorkloadLease) -> WorkloadLease {
@@ -79,11 +81,11 @@ extension JSONValue {
 extension WorkloadLease {
     /// Whether an object that has inherited its end is no orphan after all.
     func hasOwner(_ live: JSONValue) -> Bool {
-        guard let owner = live.owners.first(where: \.isController) else { return false }
-        // The end that a halt or a budget orders names no former owner. No write has noted a state in an inherited one.
-        return formerOwner.map { $0 == owner.name }
-            ?? (ending.isCreated == true && ending.marks.isEmpty && ending.knownAt == nil)
+        ending.isCreated == true && formerOwner != nil && live.owners.first(where: \.isController)?.name == formerOwner
     }
+
+    /// Whether it has inherited its end from a deleted autoscaler.
+    var hasLostAutoscaler: Bool { formerOwner != nil && ending.isCreated != true }
 
     /// Whether objects that have left its workload run without an end of their own.
     ///

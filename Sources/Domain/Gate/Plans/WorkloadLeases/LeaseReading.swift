@@ -13,6 +13,8 @@ package struct LeaseReading: Sendable {
         package var queued: [JSONValue] = []
         package var disruptionBudgets: [JSONValue] = []
         package var autoscalers: [JSONValue] = []
+        /// Those that a bare pod mounts.
+        package var claims: [JSONValue] = []
 
         package init() {}
     }
@@ -51,8 +53,11 @@ package struct LeaseCosts: Sendable {
         guard context.unread(forPodsIn: { $0 == namespace }).isEmpty else { return nil }
         currency = context.prices.currency
         for entry in context.commitments.workloads
-        where entry.namespace == namespace && entry.endedAt == nil && entry.hourly > .zero {
+        where entry.namespace == namespace && entry.hourly > .zero
+            && (entry.endedAt == nil || estimates[entry.id] == nil)
+        {
             estimates[entry.id] = entry.hourly
+            if let scaler = entry.scaler { estimates[WorkloadID(.horizontalPodAutoscaler, scaler.name)] = entry.hourly }
         }
         for (run, amount) in context.costs(apart: Set(leases.map(\.id)), in: namespace, since: context.now)?.runs ?? [:]
         where run.isRunning(at: context.now) && run.part != .emptyNode {

@@ -52,20 +52,27 @@ package struct LeaseStep: Sendable {
             if lease.from != nil, lease.endedAt == nil, let other = reading.live, !reading.isAdmittedAgain,
                 lease.ending.isCreated == true || hasWork(other, nil)
             {
-                leave(because: .replaced)
+                leave(because: .replaced, reading)
             }
-            if reading.hasLeftPods { leave(because: .orphaned) }
+            if reading.hasLeftPods { leave(because: .orphaned, reading) }
             close()
             return
         }
         // Only some labels decide who owns an object. One that is still or again with its owner ends with that, or is kept with it.
         if lease.hasOwner(live) {
             if isPending { return }
-            if lease.uid != nil, lease.endedAt == nil, !reading.isAdmittedAgain { leave(because: .adopted) }
+            if lease.uid != nil, lease.endedAt == nil, !reading.isAdmittedAgain { leave(because: .adopted, reading) }
             close()
             return
         }
         let pods: LeasedPods? = reading.surroundings.map { LeasedPods(of: live, lease, among: $0) }
+        // An agent cannot add such an autoscaler, so this is a person's, or the leased one was not deleted after all.
+        if lease.hasLostAutoscaler, lease.endedAt == nil, pods?.isKeptByAutoscaler == true {
+            if isPending { return }
+            if !reading.isAdmittedAgain { leave(because: .autoscaled, reading) }
+            close()
+            return
+        }
         if lease.isResumed == true, let pods { requeue(pods) }
         guard lease.endedAt == nil || isKeptStopped else {
             lease.stoppedAt = nil
@@ -121,7 +128,7 @@ package struct LeaseStep: Sendable {
     ) -> Bool {
         var upgraded: WorkloadLease = lease
         upgraded.ending.upgrade()
-        return lease.isResumed == true || lease.isHeld == true
+        return lease.isResumed == true || lease.isHeld == true || lease.hasLostAutoscaler
             || lease.term(within: outer).map { $0.noticeAt <= now } == true
             || upgraded.isTakenOver(live)
     }
@@ -165,13 +172,12 @@ package struct LeaseStep: Sendable {
             lease.ending.accept(live["spec"], at: now)
             return true
         }
-        leave(because: takeover)
+        leave(because: takeover, reading)
         if earlier.stoppedAt != nil { lease.message? += pods?.jobRemarks ?? "" }
-        lease.hourly = lease.hourly ?? reading.costs?.estimates[lease.id]
         return false
     }
 
-    private mutating func leave(because takeover: WorkloadEnding.Takeover) {
+    private mutating func leave(because takeover: WorkloadEnding.Takeover, _ reading: LeaseReading) {
         lease.withdrawEnd()
         lease.release()
         (lease.endedAt, lease.isForeign) = (now, true)
@@ -180,7 +186,8 @@ package struct LeaseStep: Sendable {
             lease.message = "it was deleted, so its workload keeps the leased replicas"
         }
         // Its new pods may not run yet.
-        if lease.hourly == .zero { lease.hourly = nil }
+        if lease.hourly ?? .zero == .zero { lease.hourly = reading.costs?.estimates[lease.id] }
+        lease.currency = lease.currency ?? reading.costs?.currency
     }
 
     /// Gives or withdraws the notice, and begins the end after it.

@@ -80,6 +80,8 @@ struct LeasedPods {
     /// An autoscaler changes the replicas at any time, so it is unknown whether a person has raised or lowered them.
     var isAutoscaled: Bool { autoscaler != nil }
 
+    var isKeptByAutoscaler: Bool { autoscaler.map { lease.ending.isUndone(byAutoscaler: $0["spec"]) } ?? false }
+
     var runningReplicaSets: [JSONValue] {
         ["Deployment", "Rollout"].contains(lease.kind.name)
             ? owners.filter { $0.number(at: "spec", "replicas") > 0 } : []
@@ -87,8 +89,7 @@ struct LeasedPods {
 
     private var autoscaler: JSONValue? {
         surroundings.autoscalers.first {
-            $0[path: "spec", "scaleTargetRef", "kind"] == .string(lease.kind.name)
-                && $0[path: "spec", "scaleTargetRef", "name"] == .string(lease.name)
+            $0["spec"]?.scaleTarget.map { $0.name == lease.name && $0.kind.name == lease.kind.name } == true
         }
     }
 
@@ -128,6 +129,12 @@ struct LeasedPods {
     /// The surplus pods that Interlock deletes itself, and why it leaves others.
     var removal: (pods: [PodView], obstacle: String?) {
         let running: [PodView] = surplus.filter { $0.deadline == nil }
+        let owned: JSONValue? = surroundings.claims.first { claim in
+            claim[path: "metadata", "ownerReferences"]?.arrayValue?.map { $0["uid"] } == [.string(live.objectUID)]
+        }
+        if let owned, !running.isEmpty {
+            return ([], "deleting it would delete PersistentVolumeClaim \(owned.objectName), which it owns")
+        }
         guard lease.ending.isCreated != true else { return (running, nil) }
         // Other controllers choose their surplus themselves, and nothing keeps them from deleting it.
         guard lease.kind == .statefulSet else { return ([], nil) }

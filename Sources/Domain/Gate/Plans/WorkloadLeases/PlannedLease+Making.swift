@@ -12,17 +12,6 @@ extension PlannedLease {
         let running: WorkloadLease? = context.commitments.leases.first {
             $0.isRunning(on: change, in: request.namespace)
         }
-        if let target = change.after?.scaleTarget, target != change.before?.scaleTarget,
-            context.commitments.leases.contains(where: {
-                $0.id == target && $0.namespace == request.namespace && $0.endedAt == nil
-                    && $0.ending.isUndone(byAutoscaler: change.after)
-            })
-        {
-            throw WorkloadEnding.Refusal(
-                message:
-                    "it would keep the leased replicas of \(target.kind.name) \(target.name) after their end; remove those first"
-            )
-        }
         let annotation: String? = change.state.annotations[InterlockKey.lease]
         let isNewlyAnnotated: Bool =
             change.state.annotationsBefore.map { $0[InterlockKey.lease] != annotation } ?? false

@@ -8,7 +8,7 @@ import KubeCore
 /// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
     enum Takeover: Hashable {
-        case kept, raised, rewritten, requeued, orphaned, adopted
+        case kept, raised, rewritten, requeued, orphaned, adopted, autoscaled
         case synced(tool: String)
         /// Another object has its name.
         case replaced
@@ -22,6 +22,7 @@ extension WorkloadEnding {
             case .synced(let tool): "\(tool) now syncs it at this size"
             case .orphaned: "somebody has deleted it without its pods"
             case .adopted: "somebody else's workload has adopted it"
+            case .autoscaled: "somebody has given it a new autoscaler"
             case .replaced: "somebody has replaced it"
             }
         }

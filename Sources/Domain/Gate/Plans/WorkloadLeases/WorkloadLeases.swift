@@ -176,8 +176,8 @@ extension WorkloadLease {
         kind = entry.kind
         apiVersion = entry.apiVersion
         name = entry.name
-        agent = entry.agent
-        user = entry.isShared ? nil : entry.user
+        (agent, user) = entry.shares.first.map { ($0.agent, $0.user) } ?? (entry.agent, entry.user)
+        formerOwner = entry.formerOwner
         uid = entry.uid
         ending = entry.ending ?? WorkloadEnding()
     }

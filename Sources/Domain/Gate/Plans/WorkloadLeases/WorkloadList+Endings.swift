@@ -6,7 +6,7 @@ import KubeCore
 extension WorkloadList {
     /// Records only the leases, for a write that passes as a step of its admitted task.
     ///
-    /// - Returns: the entries that have lost their endings, which they get back if the write is not stored.
+    /// - Returns: the entries that have lost an ending or a share, which they get back if the write is not stored.
     @discardableResult
     package mutating func admitLeases(_ input: GateInput, names: [String: String]) -> [(
         before: CountedWorkload?, held: CountedWorkload
@@ -17,14 +17,13 @@ extension WorkloadList {
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
                 entries[index].ending?.note(change.after, at: input.context.now)
+                let before: CountedWorkload = entries[index]
+                entries[index].lowerShare(of: input.request.agent?.name, by: change, beside: &leases)
                 // The agent has taken its replicas back itself, so later ones are somebody else's.
-                if let ending = entries[index].ending, ending.isCreated != true,
-                    ending.remainder(for: change.after) == nil
-                {
-                    let before: CountedWorkload = entries[index]
-                    (entries[index].ending, entries[index].isReleased) = (nil, true)
-                    released.append((before, entries[index]))
+                if let ending = before.ending, ending.isCreated != true, ending.remainder(for: change.after) == nil {
+                    entries[index].dropEnding()
                 }
+                if entries[index] != before { released.append((before, entries[index])) }
             }
         }
         return released
@@ -80,11 +79,15 @@ extension WorkloadList {
 
     /// Keeps an exhausted budget or a halt from ending a workload a second time, or after a takeover.
     package mutating func forgetEnding(of lease: WorkloadLease) {
-        for index in entries.indices
-        where lease.isOn(entries[index]) && (lease.isForeign == true || lease.takesAllBack(of: entries[index])) {
+        for (index, entry) in entries.enumerated() where lease.isOn(entry) {
             // What happens to an autoscaler does not make the agent's own workload somebody else's.
-            if entries[index].id != lease.id, entries[index].ending?.isCreated == true { continue }
-            (entries[index].ending, entries[index].isReleased) = (nil, true)
+            if entry.id != lease.id, entry.ending?.isCreated == true { continue }
+            if lease.isForeign == true || lease.takesAllBack(of: entry) {
+                entries[index].dropEnding()
+            } else if entry.id == lease.id, entry.endedAt == nil {
+                if lease.policy != nil { entries[index].remove(of: [lease.agent], beside: &leases) }
+                entries[index].lowerShares(to: .object(lease.ending.patch))
+            }
         }
     }
 
@@ -93,8 +96,10 @@ extension WorkloadList {
         func isOwner(_ name: String, in namespace: String) -> Bool {
             namespace == orphan.namespace && orphan.formerOwner.map { ($0 + "-").hasPrefix(name + "-") } == true
         }
-        return leases.contains { $0.endedAt == nil && isOwner($0.name, in: $0.namespace) }
-            || entries.contains { $0.endedAt == nil && $0.ending != nil && isOwner($0.name, in: $0.namespace) }
+        return leases.contains { $0.endedAt == nil && $0.id != orphan.id && isOwner($0.name, in: $0.namespace) }
+            || entries.contains {
+                $0.endedAt == nil && $0.ending != nil && $0.id != orphan.id && isOwner($0.name, in: $0.namespace)
+            }
     }
 
     /// Whether an admission has created the object that now has the name of a leased one.
@@ -115,11 +120,22 @@ extension WorkloadChange {
         return isUntouched ? counted?.ownReplicas : nil
     }
 
-    /// Nil if nothing is left of the earlier increases, or if they were to another object with the same name.
+    /// Nil if nothing is left of the earlier increases, if the last was a person's, or if they were to another object with the same name.
     var earlierEnding: WorkloadEnding? {
-        guard let ending = counted?.ending, counted?.uid ?? change.targetUID == change.targetUID else { return nil }
+        guard let ending = counted?.ending, counted?.agent != nil, counted?.uid ?? change.targetUID == change.targetUID
+        else { return nil }
         return ending.isCreated == true || change.through != nil || ending.remainder(for: change.before) != nil
             ? ending : nil
+    }
+
+    /// Whether agents have added GPUs that remain when their replicas are gone.
+    func outgrows(_ ending: WorkloadEnding?, _ kinds: WorkloadKinds) -> Bool {
+        guard ending?.isCreated != true else { return false }
+        if counted?.hasLargerPods == true, counted?.agent != nil, counted?.uid == change.targetUID { return true }
+        var unscaled: TargetChange = change
+        for field in ["replicas", "parallelism"] { unscaled.after?[field] = change.before?[field] }
+        return change.through == nil && change.before?["template"] != change.after?["template"]
+            && kinds.mayGrow(by: [unscaled])
     }
 
     /// How to take back this increase and the earlier ones by agents; nil if that is not possible without harm.
@@ -161,15 +177,7 @@ extension GateInput {
 }
 
 extension CountedWorkload {
-    static let severalUsers: String = "*"
-
-    /// Whether its ending takes back the increases of more than one agent.
-    var isShared: Bool { user == Self.severalUsers }
-
-    /// The budget of one agent must not end what another has added.
-    package func isWhollyCharged(to scope: SpendScope) -> Bool {
-        scope.counts(namespace: namespace, agent: isShared ? nil : agent, task: isShared ? nil : task)
-    }
+    mutating func dropEnding() { (ending, shares, hasLargerPods, isReleased) = (nil, [], nil, true) }
 
     mutating func note(ownReplicas own: Int?, after change: TargetChange) {
         ownReplicas = own

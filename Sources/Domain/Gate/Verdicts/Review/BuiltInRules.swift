@@ -73,6 +73,9 @@ enum BuiltInRules {
     private static func leaseProblems(_ input: GateInput) -> [Placed] {
         let direct: [DecodedChange] = input.changes.filter { $0.change.through == nil && $0.grant == nil }
         var problems: [Placed] = direct.compactMap { change in
+            if let cause = input.lostEnd(through: change.change) {
+                return (.leaseWouldNotEnd(target: change.title, cause: cause), change.change.stepName)
+            }
             var cause: String? = change.change.state.leaseProblem
             let isKept: Bool = change.change.state.lease == nil && change.hasChanges && !change.change.kind.isOwn
             // A new Service or ConfigMap costs nothing, and often belongs to the leased workload.

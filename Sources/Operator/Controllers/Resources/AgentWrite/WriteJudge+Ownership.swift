@@ -90,8 +90,7 @@ extension WriteJudge {
     private func ownAccess(of change: TargetChange, under grant: GrantStatus, in namespace: String) async throws -> Set<
         String
     > {
-        let claim = ResourceKind(
-            group: "", version: "v1", kind: "PersistentVolumeClaim", plural: "persistentvolumeclaims")
+        let claim = ResourceKind.volumeClaim
         let fields = GrantedFields(specOf: change)
         var own: Set<String> = []
         for (access, kind) in [(GrantedFields.Access.secret, ResourceKind.secret), (.volume, claim)] {

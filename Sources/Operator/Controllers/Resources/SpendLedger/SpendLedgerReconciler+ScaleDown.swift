@@ -42,18 +42,23 @@ extension SpendLedgerReconciler {
                     in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace),
                     cluster.policySetNow.workloadKinds)
                     && policy.selects(entry.labels)
-                    && exhausted.contains { entry.isWhollyCharged(to: $0.scope) }
-            }.compactMap { WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now) }
+            }.compactMap { $0.part(chargedTo: exhausted.map(\.scope)) }.compactMap {
+                WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now)
+            }
             for (index, lease) in list.leases.enumerated() where lease.policy == policy.name && lease.endedAt == nil {
                 guard
-                    let place = due.firstIndex(where: { $0.namespace == lease.namespace && $0.target == lease.target })
+                    let place = due.firstIndex(where: {
+                        $0.namespace == lease.namespace && $0.target == lease.target && $0.agent == lease.agent
+                    })
                 else {
                     list.leases[index] = LeaseReporter(context: context).canceled(
                         lease,
                         because: "its budget no longer ends it")
                     continue
                 }
-                due.remove(at: place)
+                // The shares of other agents can have changed since the notice.
+                let ending: WorkloadEnding = due.remove(at: place).ending
+                if ending.patch != lease.ending.patch { list.leases[index].ending = ending }
                 list.leases[index].confirmedAt = now
             }
             list.leases += due.prefix(max(0, WorkloadLease.maximumKept - list.leases.count { $0.endedAt == nil }))

@@ -10,6 +10,7 @@ import Providers
 actor LeaseReader {
     /// After this many lists by labels, one of the whole namespace costs less.
     private static let mostNarrowLists: Int = 6
+    private static let listableKinds: Set<String> = ["Deployment.apps", "StatefulSet.apps", "Job.batch"]
     private static let job: (String, String) = ("Job", "batch/v1")
     /// The kinds between a workload and its pods.
     private static let owners: [String: [(kind: String, apiVersion: String)]] = [
@@ -22,11 +23,17 @@ actor LeaseReader {
 
     private let context: ControllerContext
     private let namespace: String
+    private let listed: Set<String>
     private var kinds: [[String]: Task<ResourceKind?, any Error>] = [:]
     private var queuedKind: Task<ResourceKind?, any Error>?
     private var lists: [ResourceKind: [String?: Task<[JSONValue], any Error>]] = [:]
 
-    init(_ context: ControllerContext, in namespace: String) { (self.context, self.namespace) = (context, namespace) }
+    /// - Parameter routine: leases that are read only to notice a takeover. Many of one kind share a list.
+    init(_ context: ControllerContext, in namespace: String, routine: [WorkloadLease] = []) {
+        (self.context, self.namespace) = (context, namespace)
+        let groups = Dictionary(grouping: routine.filter { Self.listableKinds.contains($0.kind.rawValue) }, by: \.kind)
+        listed = Set(groups.values.filter { $0.count > Self.mostNarrowLists }.joined().map(\.orderKey))
+    }
 
     /// Nil if its kind is gone.
     func reference(to lease: WorkloadLease) async throws -> ResourceReference? {
@@ -38,6 +45,12 @@ actor LeaseReader {
     /// Nil if it is gone.
     nonisolated func workload(of lease: WorkloadLease) async throws -> JSONValue? {
         guard let reference = try await reference(to: lease) else { return nil }
+        // If the list fails or lacks it, the request below gives the answer.
+        if listed.contains(lease.orderKey), let all = try? await list(reference.kind),
+            let found = all.first(where: { $0[path: "metadata", "name"]?.stringValue == lease.name })
+        {
+            return found.merging(patch: ["apiVersion": lease.apiVersion.json, "kind": lease.kind.name.json])
+        }
         return try await context.account(.ending).ifNeeded { try await context.client.get(reference) }
     }
 
@@ -48,6 +61,7 @@ actor LeaseReader {
 
     func surroundings(of live: JSONValue, _ lease: WorkloadLease) async throws -> LeaseReading.Surroundings {
         var found = LeaseReading.Surroundings()
+        if lease.kind == .pod { found.claims = try await claims(of: live) }
         guard ![.pod, .horizontalPodAutoscaler].contains(lease.kind) else { return found }
         // The selector of a job need not cover all pods that it owns.
         let selector: String? = (lease.ending.suspends ? nil : live[path: "spec", "selector", "matchLabels"])?
@@ -80,6 +94,16 @@ actor LeaseReader {
         }
         found.pods = try await list(.pod)
         return found
+    }
+
+    private nonisolated func claims(of pod: JSONValue) async throws -> [JSONValue] {
+        var claims: [JSONValue?] = []
+        for volume in pod[path: "spec", "volumes"]?.arrayValue ?? [] {
+            guard let name = volume[path: "persistentVolumeClaim", "claimName"]?.stringValue else { continue }
+            let reference = ResourceReference(kind: .volumeClaim, key: ObjectKey(namespace: namespace, name: name))
+            claims.append(try await context.account(.ending).ifNeeded { try await context.client.get(reference) })
+        }
+        return claims.compactMap(\.self)
     }
 
     private func kind(_ name: String, in apiVersion: String) async throws -> ResourceKind? {

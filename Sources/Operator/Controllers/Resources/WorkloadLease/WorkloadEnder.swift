@@ -74,7 +74,7 @@ struct WorkloadEnder: Sendable {
                 reading.problem = reason(error, to: "read its pods and what they depend on")
             }
         }
-        let isOver: Bool = term.map { $0.until <= context.now() } ?? false
+        let isOver: Bool = lease.term(within: term).map { $0.until <= context.now() } ?? false
         // Without any write, an operator's workload can finish, and another one can lose its autoscaler.
         let mayHaveChanged: Bool = lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind)
         if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
@@ -131,11 +131,12 @@ struct WorkloadEnder: Sendable {
             _ = try await client.merge(
                 reference(.job, job), ["metadata": ["uid": uid(job)], "spec": ["suspend": true]], into: .object)
         case .scaleToZero(let set):
-            let kind = ResourceKind(group: "apps", version: "v1", kind: "ReplicaSet", plural: "replicasets")
             _ = try await client.merge(
-                reference(kind, set), ["metadata": ["uid": uid(set)], "spec": ["replicas": 0]], into: .object)
+                reference(.replicaSet, set), ["metadata": ["uid": uid(set)], "spec": ["replicas": 0]], into: .object)
         case .delete(let pod):
-            try await client.delete(reference(.pod, pod), uid: uid(pod).stringValue ?? "", resourceVersion: nil)
+            // Somebody may have adopted or kept a bare pod since it was read.
+            let version: String? = lease.kind == .pod ? pod[path: "metadata", "resourceVersion"]?.stringValue : nil
+            try await client.delete(reference(.pod, pod), uid: uid(pod).stringValue ?? "", resourceVersion: version)
         case .setActive(let queued, let isActive):
             guard let kind = try await reader.queuedWorkloadKind() else { return }
             let metadata: JSONValue = [

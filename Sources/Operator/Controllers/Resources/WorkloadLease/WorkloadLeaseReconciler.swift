@@ -47,30 +47,35 @@ struct WorkloadLeaseReconciler: Reconciler {
 
     func reconcile(_ key: ObjectKey) async throws -> Outcome {
         let namespace: String = key.name
-        guard context.role.contains(.admitting), Self.keys(in: context.cluster).contains(key) else {
+        guard context.role.contains(.admitting),
+            !leases(in: namespace).isEmpty || Self.keys(in: context.cluster).contains(key)
+        else {
             memory.passes.withLock { $0[namespace] = nil }
             return .done
         }
         do {
-            try context.cluster.requireOwnKinds()
+            try context.cluster.requireKindsForEnds()
             let ordered: Set<String> = context.cluster.orderedEnds
+            var revocation: WorkloadLedger.Receipt?
             if ordered.contains(where: { $0.hasPrefix(namespace + "/") }) {
-                try await update { $0.revoke(ordered, in: namespace, at: context.now()) }
+                // The order itself is stored, so the pods need not wait until the ledger has it too.
+                revocation = try await beginUpdate { $0.revoke(ordered, in: namespace, at: context.now()) }
             }
-            let (grants, meters) = try await context.grantTurns.lock(of: namespace).withLock {
-                try await measureGrants(in: namespace)
+            let (grants, meters, failure) = await context.grantTurns.lock(of: namespace).withLock {
+                await measureGrants(in: namespace)
             }
             let now: Timestamp = context.now()
             let costs: LeaseCosts? = try await followChanged(in: namespace, grants: grants, at: now)
             let hasQueuedWork: Bool = leases(in: namespace).contains { $0.isQueued == true && $0.endedAt == nil }
-            let snapshot: Snapshot? = hasQueuedWork ? try context.cluster.snapshot(at: now) : nil
+            let snapshot: Snapshot? = hasQueuedWork ? context.cluster.snapshotForEnds(at: now) : nil
             try await update { list in
                 if let snapshot {
                     for grant in grants.compactMap(\.status.grant) {
                         list.holdQueuedWork(of: grant, in: namespace, snapshot)
                     }
                 }
-                for (index, lease) in list.leases.enumerated() where lease.namespace == namespace {
+                for (index, lease) in list.leases.enumerated()
+                where lease.endedAt != nil && lease.namespace == namespace {
                     if let costs { list.leases[index].noteLeftovers(of: grant(of: lease, grants), costs, at: now) }
                 }
                 let open: Set<String> = context.cluster.openGrantIDs
@@ -78,6 +83,9 @@ struct WorkloadLeaseReconciler: Reconciler {
                     lease.grant.map { meters[$0]?.hasCounted(lease) ?? !open.contains($0) } ?? true
                 }
             }
+            try await revocation?.wait()
+            // Any other error would back off, and delay the ends of the whole namespace.
+            if let failure, (failure as? ControllerError)?.isOutdatedRead == true { throw failure }
             return .after(delay(in: namespace, grants: grants, at: context.now()))
         } catch let error as ControllerError where error == .outdatedPolicies || error.isOutdatedRead {
             return error.isOutdatedRead ? .requeue : .outdatedPolicies
@@ -86,44 +94,64 @@ struct WorkloadLeaseReconciler: Reconciler {
         }
     }
 
+    private func update(_ change: (inout WorkloadList) -> Void) async throws { try await beginUpdate(change)?.wait() }
+
     /// Most passes change nothing, and must not queue behind admissions for their lock. `change` can run twice.
-    private func update(_ change: (inout WorkloadList) -> Void) async throws {
-        guard let status = context.cluster.workloadLedger.current?.status else { return }
+    private func beginUpdate(_ change: (inout WorkloadList) -> Void) async throws -> WorkloadLedger.Receipt? {
+        guard let status = context.cluster.workloadLedger.current?.status else { return nil }
         var list = WorkloadList(status)
         change(&list)
-        if list.leases != status.leases { try await pipeline.ledgers.updateWorkloads(change) }
+        return list.leases == status.leases ? nil : try await pipeline.ledgers.beginUpdateOfWorkloads(change)
     }
 
     // MARK: Grants
 
-    /// - Returns: the tasks as they are now, and the meters whose status is stored.
-    private func measureGrants(in namespace: String) async throws -> (tasks: [AgentTask], meters: [String: GrantMeter])
-    {
-        var (tasks, meters): ([AgentTask], [String: GrantMeter]) = ([], [:])
-        for var task in context.cluster.grants(in: namespace) {
-            defer { tasks.append(task) }
-            guard task.status.grant?.endedAt == nil else { continue }
-            // A series of writes under the grant keeps the cache behind, and must not keep the grant from being measured.
-            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key)) else {
-                continue
+    /// A grant that cannot be measured keeps its last status, so its time and all other leases still end.
+    ///
+    /// - Returns: the tasks as they are now, the meters whose status is stored, and the last error.
+    private func measureGrants(in namespace: String) async -> ([AgentTask], [String: GrantMeter], (any Error)?) {
+        var tasks: [AgentTask] = context.cluster.grants(in: namespace)
+        var (meters, failure): ([String: GrantMeter], (any Error)?) = ([:], nil)
+        for index in tasks.indices where tasks[index].status.grant?.endedAt == nil {
+            do {
+                if let meter = try await measure(&tasks[index]) { meters[meter.status.id] = meter }
+            } catch {
+                failure = error
+                if (error as? ControllerError)?.isOutdatedRead == true { continue }
+                context.logger.warning(
+                    "cannot record the spend of a grant",
+                    metadata: ["task": "\(tasks[index].key)", "error": "\(error)"])
             }
-            task = try AgentTask(json: json)
-            guard let earlier = task.status.grant, earlier.endedAt == nil else { continue }
-            let now: Timestamp = context.now()
-            let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.grant == earlier.id }
-            var meter = GrantMeter(earlier, in: namespace, leases: leases, try context.cluster.snapshot(at: now))
-            let revocation = pipeline.admission.approvals.revocation(of: task)
-            meter.decide(isRevoked: revocation.isRevoked, by: revocation.by, leases: leases, at: now)
-            guard meter.isWorthWriting(over: earlier) else { continue }
-            var status: AgentTaskStatus = task.status
-            status.grant = meter.status
-            guard try await context.write(status, of: task) != .outdated else {
-                throw ControllerError.outdatedRead("AgentTask \(task.key)")
-            }
-            context.record(task, Self.events(from: earlier, to: meter.status, at: now))
-            (task.status, meters[earlier.id]) = (status, meter)
         }
-        return (tasks, meters)
+        return (tasks, meters, failure)
+    }
+
+    /// Nil if nothing was stored.
+    private func measure(_ task: inout AgentTask) async throws -> GrantMeter? {
+        // A series of writes under the grant keeps the cache behind, and must not keep the grant from being measured.
+        guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key)) else {
+            return nil
+        }
+        task = try AgentTask(json: json)
+        guard let earlier = task.status.grant, earlier.endedAt == nil else { return nil }
+        let now: Timestamp = context.now()
+        let leases: [WorkloadLease] = context.cluster.workloadLeases.filter { $0.grant == earlier.id }
+        var meter: GrantMeter =
+            context.cluster.snapshotForEnds(at: now).map {
+                GrantMeter(earlier, in: task.key.namespace, leases: leases, $0)
+            } ?? GrantMeter(unmeasured: earlier)
+        let revocation = pipeline.admission.approvals.revocation(of: task)
+        meter.decide(isRevoked: revocation.isRevoked, by: revocation.by, leases: leases, at: now)
+        guard meter.isWorthWriting(over: earlier) else { return nil }
+        let stored: AgentTask = task
+        // Money that is spent ends the work even if the API server refuses the status. A conflict, though, can be an extension.
+        task.status.grant = meter.status
+        guard try await context.write(task.status, of: stored) != .outdated else {
+            task = stored
+            throw ControllerError.outdatedRead("AgentTask \(task.key)")
+        }
+        context.record(task, Self.events(from: earlier, to: meter.status, at: now))
+        return meter
     }
 
     private static func events(from old: GrantStatus, to new: GrantStatus, at now: Timestamp) -> [ResourceEvent] {
@@ -139,15 +167,17 @@ struct WorkloadLeaseReconciler: Reconciler {
         context.cluster.workloadLeases.filter { $0.namespace == namespace }
     }
 
-    private func costs(in namespace: String) throws -> LeaseCosts? {
-        LeaseCosts(of: leases(in: namespace), in: namespace, try context.cluster.snapshot(at: context.now()))
+    private func costs(in namespace: String) -> LeaseCosts? {
+        context.cluster.snapshotForEnds(at: context.now()).flatMap {
+            LeaseCosts(of: leases(in: namespace), in: namespace, $0)
+        }
     }
 
     /// Takes the next step for each lease that may have one.
     private func followChanged(in namespace: String, grants: [AgentTask], at now: Timestamp) async throws -> LeaseCosts?
     {
         let last: Pass? = memory.passes.withLock { $0[namespace] }
-        let costs: LeaseCosts? = try costs(in: namespace)
+        let costs: LeaseCosts? = costs(in: namespace)
         let readsRunning: Bool = last?.readAt.running.map { now - $0 >= Self.readingInterval } ?? true
         let readsStopped: Bool = last?.readAt.stopped.map { now - $0 >= Self.readingInterval * 10 } ?? true
         try await follow(in: namespace, grants: grants, costs: costs) { lease in
@@ -186,10 +216,13 @@ struct WorkloadLeaseReconciler: Reconciler {
         try await update { list in
             stored = []
             // An entry that an admission has changed meanwhile is read again.
-            for (index, old) in list.leases.enumerated() where old.namespace == namespace {
+            for index in list.leases.indices where list.leases[index].namespace == namespace {
+                let old: WorkloadLease = list.leases[index]
                 guard let new = steps[old]?.lease ?? updates[old] else { continue }
                 list.leases[index] = new
                 stored.append(steps[old])
+                // An end that was canceled has taken nothing back.
+                if steps[old] == nil { continue }
                 // Added replicas also end without a message, when their owner removes them.
                 let wasAdded: Bool = new.from != nil && new.ending.isCreated != true
                 if old.endedAt == nil, new.endedAt != nil, new.policy != nil || new.message != nil || wasAdded {
@@ -203,7 +236,11 @@ struct WorkloadLeaseReconciler: Reconciler {
     private func steps(for chosen: [WorkloadLease], in namespace: String, _ grants: [AgentTask], _ costs: LeaseCosts?)
         async throws -> [WorkloadLease: LeaseStep]
     {
-        let reader = LeaseReader(context, in: namespace)
+        let reader = LeaseReader(
+            context, in: namespace,
+            routine: chosen.filter {
+                $0.pendingUntil == nil && $0.noticeAt == nil && !isDue($0, grants, at: context.now())
+            })
         @Sendable func step(_ lease: WorkloadLease, isNeighborShrinking: Bool = false) async throws -> LeaseStep? {
             try await WorkloadEnder(
                 stored: lease, lease: current(lease, grants), pipeline: pipeline, reader: reader, costs: costs

@@ -46,6 +46,18 @@ extension ClusterCache {
         if let reason = notReadyReason() { throw NotReady(because: reason) }
     }
 
+    /// The end of a workload depends on its lease, its grant and halts, but not on prices or pools.
+    func requireKindsForEnds() throws(NotReady) {
+        if let reason = notReadyReason(among: [ledgers, tasks, policies, namespaces, agents]) {
+            throw NotReady(because: reason)
+        }
+    }
+
+    /// Nil while costs are unknown, which delays no end.
+    func snapshotForEnds(at now: Timestamp) -> Snapshot? {
+        do throws(NotReady) { return try snapshot(at: now) } catch { return nil }
+    }
+
     /// What is admitted and reserved, with the workloads.
     ///
     /// - Parameter uid: of a task whose own reservations are left out.

@@ -6,8 +6,6 @@ import Text
 
 /// Identifies the ledger of a budget, or of the whole cluster, for one month.
 struct LedgerIdentity: Sendable, Hashable {
-    /// The name of the whole cluster's ledgers, without the month.
-    static let clusterName = "interlock-all"
     /// The Kubernetes limit for object names.
     private static let maximumNameLength = 253
 
@@ -30,7 +28,7 @@ struct LedgerIdentity: Sendable, Hashable {
         self.spec = spec
         let suffix = Self.suffix(of: month.start, zone)
         let hash = ContentDigest.sha256(spec.json).dropFirst("sha256:".utf8.count).prefix(8)
-        names = [suffix, "\(suffix)-\(hash)"].map { Self.name(policy ?? Self.clusterName, $0) }
+        names = [suffix, "\(suffix)-\(hash)"].map { Self.name(policy ?? SpendLedger.clusterName, $0) }
     }
 
     private static func suffix(of start: Timestamp, _ zone: any TimeZoneRules) -> String {

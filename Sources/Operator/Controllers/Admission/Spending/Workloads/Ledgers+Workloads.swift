@@ -66,13 +66,17 @@ extension Ledgers {
 
     /// Changes the list between two admissions. Throws if another process has written it.
     func updateWorkloads(_ change: (inout WorkloadList) throws -> Void) async throws {
-        let receipt: WorkloadLedger.Receipt? = try await lock.betweenAdmissions {
+        try await beginUpdateOfWorkloads(change)?.wait()
+    }
+
+    /// The same without waiting for the API server. Readers in this process see the change at once.
+    func beginUpdateOfWorkloads(_ change: (inout WorkloadList) throws -> Void) async throws -> WorkloadLedger.Receipt? {
+        try await lock.betweenAdmissions {
             guard let ledger = context.cluster.workloadLedger.current else { return nil }
             var list = WorkloadList(ledger.status)
             try change(&list)
             return try write(list, to: ledger)
         }
-        try await receipt?.wait()
     }
 
     /// Gives back what a direct write held, because the API server did not store it.
@@ -111,7 +115,7 @@ extension Ledgers {
     }
 
     /// Ends the reservations that are no longer needed. Only a workload that does not show its admitted size is read, to
-    /// find out whether its write has failed or the watch is behind.
+    /// find out whether its write has failed or the watch is behind, and one with the shares of several agents.
     ///
     /// - Parameter namespace: nil for all.
     func followWorkloads(in namespace: String?) async throws {
@@ -122,7 +126,8 @@ extension Ledgers {
             var list = WorkloadList(context.cluster.countedWorkloads)
             list.settle(in: namespace, try lock.assumed.snapshot(at: context.now()))
             let open = list.entries.filter {
-                $0.endedAt == nil && $0.isObserved != true && (namespace == nil || $0.namespace == namespace)
+                $0.endedAt == nil && ($0.isObserved != true || !$0.shares.isEmpty)
+                    && (namespace == nil || $0.namespace == namespace)
             }
             return open.map { (entry: $0, mayStillBeWritten: mayStillBeWritten($0)) }
         }

@@ -1,0 +1,61 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Finds the changes that work against a running lease, where nothing can inherit its end without harm.
+extension GateInput {
+    /// How a change would keep a lease from ending; nil if it would not.
+    func lostEnd(through change: TargetChange) -> String? {
+        let running: [WorkloadLease] = context.commitments.leases.filter {
+            $0.endedAt == nil && $0.namespace == request.namespace
+        }
+        if change.kind == .claim { return ownedClaim(change, running) }
+        let own: [WorkloadLease] = running.filter { $0.isAbout(change, in: request.namespace) }
+        if own.count > 1, own.contains(where: { $0.isRevoked == true && $0.ending.isRaised(by: change) }) {
+            return "Interlock is ending the replicas of another agent; wait until they are gone"
+        }
+        return addedAutoscaler(change, running)
+            ?? own.lazy.compactMap { self.leftReplicas(of: $0, after: change) }.first
+    }
+
+    private func ownedClaim(_ change: TargetChange, _ running: [WorkloadLease]) -> String? {
+        let owners: [String] = (change.direct?.otherFields ?? []).filter {
+            $0.path.hasPrefix("/metadata/ownerReferences/")
+        }.compactMap { $0.to?.stringValue }
+        return running.first { $0.kind == .pod && $0.uid.map(owners.contains) == true }.map {
+            "the end of \($0.title) would delete this volume; omit the owner reference"
+        }
+    }
+
+    private func addedAutoscaler(_ change: TargetChange, _ running: [WorkloadLease]) -> String? {
+        guard let target = change.after?.scaleTarget, target != change.before?.scaleTarget else { return nil }
+        let entry: CountedWorkload? = context.commitments.workloads.first {
+            $0.endedAt == nil && $0.id == target && $0.namespace == request.namespace
+        }
+        let keepsReplicas: Bool = running.contains { lease in
+            lease.id == target
+                ? lease.ending.isUndone(byAutoscaler: change.after)
+                : entry?.isScaled(by: lease) == true && lease.ending.remainder(for: change.after) != nil
+        }
+        guard keepsReplicas else { return nil }
+        return
+            "it would keep the leased replicas of \(target.kind.name) \(target.name) after their end; remove those first"
+    }
+
+    private func leftReplicas(of lease: WorkloadLease, after change: TargetChange) -> String? {
+        guard lease.ending.isCreated != true, let rest = lease.ending.remainder(for: change.before) else { return nil }
+        guard let target = change.before?.scaleTarget else {
+            return change.isOrphaning
+                ? "deleting it without its pods would keep the leased replicas; remove those first" : nil
+        }
+        let isDeletedToo: Bool = request.changes.contains {
+            $0.operation == .delete && $0.through == nil && WorkloadID($0.kind, $0.target) == target
+        }
+        // Only the autoscaler knows how many replicas between its limits the owner needs.
+        guard target != change.after?.scaleTarget, !isDeletedToo, let least = rest["minReplicas"],
+            least != rest["maxReplicas"]
+        else { return nil }
+        return
+            "\(target.kind.name) \(target.name) would keep the leased replicas; first lower minReplicas, and wait until they are gone"
+    }
+}

@@ -1,0 +1,89 @@
+import InterlockAPI
+import JSON
+import KubeCore
+import Testing
+
+@testable import Gate
+
+@Suite("A workload to which several agents have added")
+struct AgentShareTests {
+    private typealias Step = (agent: String?, from: Int, to: Int)
+
+    private func world(_ steps: [Step]) throws -> WriteWorld {
+        var world = try WriteWorld()
+        for step in steps {
+            var request = world.request(WriteWorld.scale(from: step.from, to: step.to, gpus: 1))
+            request.requester = step.agent ?? "alice"
+            request.agent = step.agent.map { RequestingAgent(name: $0, riskClass: .autonomous, isEnabled: true) }
+            world.record(request)
+        }
+        return world
+    }
+
+    private func work(of users: [String], in world: WriteWorld) -> [AgentWork] {
+        var match = PolicyMatch()
+        match.users = users
+        return AgentWork.all(in: world.list, currency: nil).compactMap { $0.matched(by: match, namespaceLabels: nil) }
+    }
+
+    /// What remains after the halt of the first agent, of the second, and of all.
+    private func sizes(_ steps: Step...) throws -> [JSONValue?] {
+        let world = try world(steps)
+        return [["one"], ["two"], []].map { work(of: $0, in: world).first?.lease.ending.patch["replicas"] }
+    }
+
+    @Test("the halt of an agent takes back its own replicas")
+    func halt() throws {
+        #expect(try sizes(("one", 1, 3), ("two", 3, 4), ("one", 4, 6)) == [2, 5, 1])
+    }
+
+    @Test("an agent gives up its own replicas first, also if it has to repeat the write")
+    func lowered() throws {
+        #expect(try sizes(("one", 1, 4), ("two", 4, 6), ("one", 6, 4), ("one", 6, 4)) == [3, 2, 1])
+        #expect(try sizes(("one", 1, 4), ("two", 4, 6), ("two", 6, 3)) == [1, nil, 1])
+    }
+
+    @Test("replicas that a person has requested belong to no agent")
+    func person() throws {
+        #expect(try sizes((nil, 1, 4), ("two", 4, 6)) == [nil, 4, 4])
+    }
+
+    @Test("the budget of an agent ends its replicas, and that of the namespace ends all")
+    func budget() throws {
+        let entry = try #require(try world([("one", 1, 3), ("two", 3, 4)]).list.entries.first { $0.endedAt == nil })
+        let scopes: [SpendScope] = ["one", "two"].map { .agent(namespace: entry.namespace, name: $0) } + [.all]
+        #expect(scopes.map { entry.part(chargedTo: [$0])?.ending?.patch["replicas"] } == [2, 3, 1])
+    }
+
+    @Test("an order ends a share once, and the other agent's lease then takes back all of its own")
+    func order() throws {
+        var world = try world([("one", 1, 3), ("two", 3, 6)])
+        let lease = try #require(work(of: ["two"], in: world).first).lease
+        world.list.leases = [lease]
+        let ended = work(of: ["one"], in: world)
+        let order = Set(EndOrder.text(for: ended, on: ObjectMeta(name: "halt")).split(separator: " ").map(String.init))
+        #expect(!world.list.hasBegunEnd(of: ended))
+        for _ in 1...2 { world.list.revoke(order, in: lease.namespace, at: world.now) }
+        #expect(world.list.leases.map(\.ending.patch) == [["replicas": 1], ["replicas": 4]])
+        #expect(
+            work(of: ["one"], in: world).map(\.lease.isRevoked) == [true] && work(of: ["two"], in: world).count == 1)
+    }
+
+    @Test("after the owner has removed the last agent's replicas, the first one pays, and its halt ends the rest")
+    func loweredByOwner() throws {
+        var world = try world([("one", 1, 3), ("two", 3, 6)])
+        let entry = try #require(world.list.entries.first { $0.endedAt == nil })
+        world.list.followShares(of: entry, spec: ["replicas": 3], at: world.now)
+        #expect(world.list.entries.filter { $0.endedAt == nil }.map(\.agent) == ["one"])
+        #expect(work(of: ["one"], in: world).map(\.lease.ending.patch) == [["replicas": 1]])
+    }
+
+    @Test("a workload stops with its creator, even if that has given up its replicas")
+    func creator() throws {
+        var entry = try #require(try world([("one", 0, 2), ("two", 2, 4)]).list.entries.first { $0.endedAt == nil })
+        var leases: [WorkloadLease] = []
+        entry.ending?.isCreated = true
+        entry.remove(of: ["one"], beside: &leases)
+        #expect(["one", "two"].map { name in entry.part { $0.agent == name }?.ending?.isCreated } == [true, nil])
+    }
+}
