@@ -133,6 +133,9 @@ class LeftoverStory(GrantStory):
         server = self.person.create(self.workload("Deployment", "server", size=1))
         self.write(lambda: self.agent.patch(server, self.leased({"metadata": {}, "spec": {"replicas": 2}})))
         self.refused(lambda: self.agent.delete(server, propagationPolicy="Orphan"), "would keep the leased replicas")
+        peer, self.length = self.add_peer(), 30
+        self.refused(lambda: peer.patch(server, self.leased({"metadata": {}})), "only agent bot can change")
+        self.refused(lambda: peer.patch(self.autoscaler(3), self.autoscaler(4)), "agent bot has leased its size")
         self.note = "refused"
 
     def owned_volume(self):
@@ -147,19 +150,23 @@ class LeftoverStory(GrantStory):
         self.expect_gone(time.time())
         require("deletionTimestamp" not in self.admin.get(claim)["metadata"], "the end deleted a volume")
 
-    def two_agents(self):
+    def add_peer(self):
         user = f"{self.name}-peer"
-        for item in documents(text=self.interlock("agent", "onboard", "peer", "--user", user, "--enforce", user="admin")):
+        onboarding = self.interlock("agent", "onboard", "peer", "--user", user, "--enforce", user="admin")
+        for item in documents(text=onboarding):
             self.create(item)
-        peer = Client(self.world.folder, "kubectl", agent=user)
+        self.owned.append(make("GuardPolicy", f"interlock-halt-{user}"))
+        return Client(self.world.folder, "kubectl", agent=user)
+
+    def two_agents(self):
+        peer = self.add_peer()
         self.work = self.person.create(self.workload("Deployment", size=1))
         for client, size in (self.agent, 3), (peer, 4):
             self.write(partial(client.patch, self.work, {"spec": {"replicas": size}}, "/scale"))
         self.size = 4
         self.expect_running()
-        for policy, lasting in (self.policy, 2), (user, 1):
+        for policy, lasting in (f"{self.name}-peer", 3), (self.policy, 1):
             self.policy, self.lasting, ordered_at = policy, lasting, time.time()
-            self.owned.append(make("GuardPolicy", f"interlock-halt-{policy}"))
             self.halt("--end-workloads")
             self.expect_gone(ordered_at)
             self.expect_steady(time.time() + 5, lambda: self.pods() == self.lasting, "another's replica was stopped")

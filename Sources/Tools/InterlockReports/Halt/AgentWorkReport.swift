@@ -59,7 +59,7 @@ package struct AgentWorkReport {
                 "it is unknown whether this policy matches it; to end it, halt all agents, or a policy that names this one"
         }
         guard item.canEnd else { return "Interlock cannot take back what the agent added, so undo that yourself" }
-        if item.isPart, !item.isLeased {
+        if item.isPart {
             return "other agents keep what they added; ending the rest \(item.lease.ending.words())"
         }
         guard item.isLeased else { return "it has no end; ending it \(item.lease.ending.words())" }

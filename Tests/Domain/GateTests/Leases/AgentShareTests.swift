@@ -26,6 +26,10 @@ struct AgentShareTests {
         return AgentWork.all(in: world.list, currency: nil).compactMap { $0.matched(by: match, namespaceLabels: nil) }
     }
 
+    private func order(for work: [AgentWork]) -> Set<String> {
+        Set(EndOrder.text(for: work, on: ObjectMeta(name: "halt")).split(separator: " ").map(String.init))
+    }
+
     /// What remains after the halt of the first agent, of the second, and of all.
     private func sizes(_ steps: Step...) throws -> [JSONValue?] {
         let world = try world(steps)
@@ -56,12 +60,12 @@ struct AgentShareTests {
     }
 
     @Test("an order ends a share once, and the other agent's lease then takes back all of its own")
-    func order() throws {
+    func orderedOnce() throws {
         var world = try world([("one", 1, 3), ("two", 3, 6)])
         let lease = try #require(work(of: ["two"], in: world).first).lease
         world.list.leases = [lease]
         let ended = work(of: ["one"], in: world)
-        let order = Set(EndOrder.text(for: ended, on: ObjectMeta(name: "halt")).split(separator: " ").map(String.init))
+        let order = order(for: ended)
         #expect(!world.list.hasBegunEnd(of: ended))
         for _ in 1...2 { world.list.revoke(order, in: lease.namespace, at: world.now) }
         #expect(world.list.leases.map(\.ending.patch) == [["replicas": 1], ["replicas": 4]])
@@ -85,5 +89,24 @@ struct AgentShareTests {
         entry.ending?.isCreated = true
         entry.remove(of: ["one"], beside: &leases)
         #expect(["one", "two"].map { name in entry.part { $0.agent == name }?.ending?.isCreated } == [true, nil])
+    }
+
+    @Test("an order ends its agent's replicas however the shares have changed since, and never another's")
+    func laterChanges() throws {
+        let order = order(for: work(of: ["one"], in: try world([("one", 1, 3), ("two", 3, 5)])))
+        for (agent, ends) in [("one", 1), ("two", 0)] {
+            var later = try world([(agent, 1, 3)])
+            later.list.revoke(order, in: try #require(later.list.entries.first).namespace, at: later.now)
+            #expect(later.list.leases.count == ends)
+        }
+    }
+
+    @Test("after the halt of a lease's agent, the lease belongs to the agent whose replicas remain")
+    func handedOver() throws {
+        var world = try world([("one", 1, 3), ("two", 3, 5)])
+        let lease = try #require(work(of: [], in: world).first).lease
+        world.list.leases = [lease]
+        world.list.revoke(order(for: work(of: ["one"], in: world)), in: lease.namespace, at: world.now)
+        #expect(world.list.leases.filter { $0.isRevoked != true }.map(\.agent) == ["two"])
     }
 }

@@ -59,7 +59,7 @@ struct AgentWorkTests {
         let request = WorkloadWorld.request([job], task: "one")
         #expect(world.request(job) == .allow)
         #expect(Gate.objection(to: request, for: .change(past: []), in: world.context) == nil)
-        world.list.revoke(["shop/Job.batch/train"], in: "shop", at: world.now)
+        world.list.revoke(["shop/Job.batch/train/\(world.list.entries.first?.agent ?? "")"], in: "shop", at: world.now)
         #expect(
             Gate.objection(to: request, for: .change(past: []), in: world.context)?.message.contains("was ended")
                 == true)
@@ -84,6 +84,8 @@ struct AgentWorkTests {
         world.record(world.request(ObjectWrite(from: web(1, 1), to: web(2, gpus))))
         world.record(world.request(WriteWorld.scale(from: 2, to: 3, gpus: gpus)))
         #expect(AgentWork.all(in: world.list, currency: nil).map(\.hasLargerPods) == [gpus > 1])
+        world.record(world.request(WriteWorld.scale(from: 3, to: 1, gpus: gpus)))
+        #expect(AgentWork.all(in: world.list, currency: nil).map(\.canEnd) == (gpus > 1 ? [false] : []))
     }
 
     @Test("an increase after the owner has lowered the workload ends at the owner's size")

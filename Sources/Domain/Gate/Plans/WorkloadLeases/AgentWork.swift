@@ -13,16 +13,18 @@ package struct AgentWork: Sendable, Hashable {
     /// Whether it is only the replicas of some agents, in a workload to which others have added too.
     package private(set) var isPart: Bool = false
     private let entry: CountedWorkload?
+    /// The agents that a halt is about; nil for all.
+    private var halted: [String?]?
 
     /// Empty unless several agents have added to the workload.
     package var shares: [AgentShare] { entry?.id == lease.id ? entry?.shares ?? [] : [] }
 
     package var hasLargerPods: Bool { entry?.hasLargerPods == true }
 
-    /// How an `EndOrder` names it.
-    fileprivate var orderKeys: [String] { isPart ? shares.map(orderKey(of:)) : [lease.orderKey] }
-
-    private func orderKey(of share: AgentShare) -> String { "\(lease.orderKey)/\(share.agent ?? "")" }
+    /// How an `EndOrder` names it. An order lasts as long as its halt, during which other agents can add to the workload.
+    fileprivate var orderKeys: [String] {
+        (halted ?? (shares.isEmpty ? [lease.agent] : shares.map(\.agent))).map(lease.orderKey(for:))
+    }
 
     /// Everything with a lease, and everything else to which an agent has added GPUs. The dearest is first.
     package static func all(in list: WorkloadList, currency: String?) -> [AgentWork] {
@@ -37,8 +39,7 @@ package struct AgentWork: Sendable, Hashable {
             if let entry, entry.id == lease.id, !lease.takesAllBack(of: entry) {
                 // The entry no longer has the share that is being ended.
                 guard lease.isRevoked == true else { continue }
-                found["\(lease.orderKey)/\(lease.agent ?? "")"] = AgentWork(
-                    lease: lease, isLeased: true, canEnd: true, isPart: true, entry: nil)
+                found[lease.orderKey(for: lease.agent)] = AgentWork(lease)
                 continue
             }
             found[lease.orderKey] = AgentWork(lease: lease, isLeased: true, canEnd: true, entry: entry)
@@ -95,16 +96,16 @@ package struct AgentWork: Sendable, Hashable {
 
     /// What an order names of it; nil if that is nothing.
     fileprivate func named(in ordered: Set<String>) -> AgentWork? {
-        if ordered.contains(lease.orderKey) { return self }
-        return shares.isEmpty ? nil : part { ordered.contains(orderKey(of: $0)) }
+        if shares.isEmpty { return ordered.contains(lease.orderKey(for: lease.agent)) ? self : nil }
+        return part { ordered.contains(lease.orderKey(for: $0.agent)) }
     }
 
     private func part(where isEnded: (AgentShare) -> Bool) -> AgentWork? {
         guard !shares.isEmpty else { return self }
         guard let part = entry?.part(where: isEnded) else { return nil }
-        var work = AgentWork(part, currency: lease.currency)
-        work.isPart = true
-        return part == entry ? self : work
+        var work: AgentWork = part == entry ? self : AgentWork(part, currency: lease.currency)
+        (work.isPart, work.halted) = (part != entry, shares.filter(isEnded).map(\.agent))
+        return work
     }
 }
 
@@ -162,6 +163,7 @@ extension WorkloadList {
             (lease.dueAt, lease.cause) = (lease.dueAt ?? now, "a person has ended it during a halt")
             if work.isPart, let index = entries.firstIndex(where: { $0.endedAt == nil && lease.isOn($0) }) {
                 entries[index].remove(of: work.shares.map(\.agent), beside: &leases)
+                entries[index].handOver(&leases)
                 leases.append(lease)
                 continue
             }
@@ -176,6 +178,8 @@ extension WorkloadList {
 }
 
 extension WorkloadLease {
-    /// How an `EndOrder` names the workload.
+    /// Identifies the workload.
     package var orderKey: String { "\(namespace)/\(kind.rawValue)/\(name)" }
+
+    fileprivate func orderKey(for agent: String?) -> String { "\(orderKey)/\(agent ?? "")" }
 }

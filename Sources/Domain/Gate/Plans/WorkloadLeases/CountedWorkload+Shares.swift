@@ -19,11 +19,14 @@ extension CountedWorkload {
 
     /// Call it for the new entry of an increase, once that has its agent and its ending.
     mutating func addShare(of workload: WorkloadChange) {
-        guard let earlier = workload.counted, let last = workload.earlierEnding, let ending,
-            last.isCreated == ending.isCreated
+        let last: WorkloadEnding? = workload.earlierEnding
+        guard let earlier = workload.counted, earlier.agent != nil, earlier.isReleased != true,
+            last != nil || (earlier.ending == nil && earlier.uid == uid), last?.isCreated == ending?.isCreated
         else { return }
         let (before, after) = (addedReplicas(in: workload.change.before), addedReplicas(in: workload.change.after))
         shares = earlier.shares.isEmpty ? [AgentShare(of: earlier, max(1, before))] : earlier.shares
+        // What cannot be taken back has a share without replicas, so that a halt still lists it.
+        for index in shares.indices where last == nil { shares[index].replicas = 0 }
         lowerShares(to: workload.change.before)
         // The order matters only for whose replicas go first, so agents that take turns give it up.
         let place: Int? = shares.lastIndex { $0.agent == agent }
@@ -67,6 +70,20 @@ extension CountedWorkload {
         }
     }
 
+    /// A lease whose agent has no replicas left becomes that of the agent whose replicas it still ends.
+    func handOver(_ leases: inout [WorkloadLease]) {
+        guard ending != nil,
+            let (heir, heirsUser) = (shares.last.map { ($0.agent, $0.user) } ?? agent.map { ($0, user) })
+        else { return }
+        for index in leases.indices where leases[index].name == name && leases[index].agent != heir {
+            let lease: WorkloadLease = leases[index]
+            guard lease.id == id, lease.isOn(self), lease.endedAt == nil, lease.policy == nil, lease.isRevoked != true,
+                lease.ending.isCreated != true, !shares.contains(where: { $0.agent == lease.agent })
+            else { continue }
+            (leases[index].agent, leases[index].user) = (heir, heirsUser)
+        }
+    }
+
     /// The entry with only what some agents have added; nil if that is nothing. As under a lease, a workload stops as a whole
     /// with the agent that created it.
     func part(where isEnded: (AgentShare) -> Bool) -> CountedWorkload? {
@@ -79,7 +96,7 @@ extension CountedWorkload {
         lowering.patch = [sizeField: (all - own.replicas).json]
         lowering.sizes = ending?.sizes.filter { $0.key == "/" + sizeField } ?? [:]
         (lowering.knownAt, lowering.isDisguised) = (ending?.knownAt, ending?.isDisguised)
-        (part.shares, part.ending) = (own, own.replicas > 0 ? lowering : nil)
+        (part.shares, part.ending) = (own, own.replicas > 0 && ending != nil ? lowering : nil)
         part.hourly = hourly.scaled(by: Int64(own.replicas), over: Int64(max(1, all)))
         return part
     }
@@ -110,6 +127,7 @@ extension WorkloadList {
         }
         if next.shares.isEmpty { next.dropEnding() }
         if next.shares.allSatisfy({ $0.agent == next.agent }) { next.shares = [] }
+        next.handOver(&leases)
         replace(entry, by: next, at: now.withoutFraction)
     }
 }

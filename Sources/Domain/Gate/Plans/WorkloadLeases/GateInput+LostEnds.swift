@@ -14,8 +14,23 @@ extension GateInput {
         if own.count > 1, own.contains(where: { $0.isRevoked == true && $0.ending.isRaised(by: change) }) {
             return "Interlock is ending the replicas of another agent; wait until they are gone"
         }
+        if let conflict = own.lazy.compactMap({ self.intrusion(of: change, into: $0) }).first { return conflict }
         return addedAutoscaler(change, running)
             ?? own.lazy.compactMap { self.leftReplicas(of: $0, after: change) }.first
+    }
+
+    /// A workload has one lease, and only the replicas of GPU workloads are recorded for each agent.
+    private func intrusion(of change: TargetChange, into lease: WorkloadLease) -> String? {
+        guard let agent = request.agent?.name, let holder = lease.agent, holder != agent, lease.policy == nil else {
+            return nil
+        }
+        if change.state.lease?.start == .renewed {
+            return
+                "only agent \(holder) can change the time of its lease; ask for none, and the change ends with that one"
+        }
+        let hasShares: Bool = context.commitments.workloads.contains { $0.isTarget(of: change, in: request) }
+        guard !hasShares, lease.ending.isRaised(by: change) else { return nil }
+        return "agent \(holder) has leased its size, and only that agent or a person can raise it until the lease ends"
     }
 
     private func ownedClaim(_ change: TargetChange, _ running: [WorkloadLease]) -> String? {

@@ -23,6 +23,7 @@ extension WorkloadList {
                 if let ending = before.ending, ending.isCreated != true, ending.remainder(for: change.after) == nil {
                     entries[index].dropEnding()
                 }
+                entries[index].handOver(&leases)
                 if entries[index] != before { released.append((before, entries[index])) }
             }
         }
@@ -83,7 +84,7 @@ extension WorkloadList {
             // What happens to an autoscaler does not make the agent's own workload somebody else's.
             if entry.id != lease.id, entry.ending?.isCreated == true { continue }
             if lease.isForeign == true || lease.takesAllBack(of: entry) {
-                entries[index].dropEnding()
+                entries[index].dropEnding(isTakenOver: lease.isForeign == true)
             } else if entry.id == lease.id, entry.endedAt == nil {
                 if lease.policy != nil { entries[index].remove(of: [lease.agent], beside: &leases) }
                 entries[index].lowerShares(to: .object(lease.ending.patch))
@@ -177,7 +178,14 @@ extension GateInput {
 }
 
 extension CountedWorkload {
-    mutating func dropEnding() { (ending, shares, hasLargerPods, isReleased) = (nil, [], nil, true) }
+    /// What the ending could not take back stays listed, unless somebody has taken the workload over.
+    mutating func dropEnding(isTakenOver: Bool = false) {
+        shares.removeAll { $0.replicas > 0 }
+        if isTakenOver || ending?.isCreated == true || (shares.isEmpty && hasLargerPods != true) {
+            (shares, hasLargerPods, isReleased) = ([], nil, true)
+        }
+        ending = nil
+    }
 
     mutating func note(ownReplicas own: Int?, after change: TargetChange) {
         ownReplicas = own
