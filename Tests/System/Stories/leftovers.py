@@ -170,3 +170,18 @@ class LeftoverStory(GrantStory):
             self.halt("--end-workloads")
             self.expect_gone(ordered_at)
             self.expect_steady(time.time() + 5, lambda: self.pods() == self.lasting, "another's replica was stopped")
+
+    def shared_lease(self):
+        peer = self.add_peer()
+        self.work = self.person.create(self.workload("Deployment", size=1))
+        for client, size in (self.agent, 2), (peer, 3):
+            self.write(partial(client.patch, self.work, {"spec": {"replicas": size}}, "/scale"))
+        self.refused(lambda: self.agent.patch(self.work, self.leased({"metadata": {}})), "what agent peer has added")
+        self.write(lambda: peer.patch(self.work, self.leased({"metadata": {}})))
+        end = time.time() + self.length
+        self.expect_leases(1)
+        self.write(lambda: self.agent.patch(self.work, {"spec": {"replicas": 4}}, "/scale"))
+        self.length, self.lasting = 5, 2
+        self.refused(lambda: peer.patch(self.work, self.leased({"metadata": {}})), "a shorter lease")
+        self.expect_gone(end + self.world.downtime(since=end - 60))
+        self.expect_steady(time.time() + 5, lambda: self.pods() == 2, "a replica without a lease was stopped")

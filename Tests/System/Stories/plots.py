@@ -60,7 +60,8 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
     **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},
-    **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume", "two-agents")},
+    **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume")},
+    **{name: Plot("leftover", name) for name in ("two-agents", "shared-lease")},
 }
 
 

@@ -104,9 +104,10 @@ struct AgentShareTests {
     @Test("after the halt of a lease's agent, the lease belongs to the agent whose replicas remain")
     func handedOver() throws {
         var world = try world([("one", 1, 3), ("two", 3, 5)])
-        let lease = try #require(work(of: [], in: world).first).lease
+        var lease = try #require(work(of: [], in: world).first).lease
+        lease.endsWithTask = true
         world.list.leases = [lease]
         world.list.revoke(order(for: work(of: ["one"], in: world)), in: lease.namespace, at: world.now)
-        #expect(world.list.leases.filter { $0.isRevoked != true }.map(\.agent) == ["two"])
+        #expect(world.list.leases.filter { $0.isRevoked != true && $0.endsWithTask == nil }.map(\.agent) == ["two"])
     }
 }

@@ -17,6 +17,20 @@ extension CountedWorkload {
 
     private func addedReplicas(in spec: JSONValue?) -> Int { max(0, (size(in: spec) ?? 1) - base) }
 
+    /// The size without what the last agent has added; nil if that agent has added everything, or if it is unknown.
+    var sizeBelowLastShare: Int? {
+        let size: Int = base + Array(shares.dropLast()).replicas
+        return size > 0 || (ending?.isCreated != true && ending?.patch[sizeField] != nil) ? size : nil
+    }
+
+    /// Whether an end at this size would remove replicas of another agent.
+    func hasShares(above patch: JSONObject, besides agent: String) -> Bool {
+        shares.indices.contains {
+            shares[$0].agent != agent && shares[$0].replicas > 0
+                && Array(shares[...$0]).replicas > addedReplicas(in: .object(patch))
+        }
+    }
+
     /// Call it for the new entry of an increase, once that has its agent and its ending.
     mutating func addShare(of workload: WorkloadChange) {
         let last: WorkloadEnding? = workload.earlierEnding
@@ -81,6 +95,7 @@ extension CountedWorkload {
                 lease.ending.isCreated != true, !shares.contains(where: { $0.agent == lease.agent })
             else { continue }
             (leases[index].agent, leases[index].user) = (heir, heirsUser)
+            (leases[index].task, leases[index].endsWithTask) = (nil, nil)
         }
     }
 

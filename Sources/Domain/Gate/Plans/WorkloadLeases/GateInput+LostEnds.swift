@@ -21,15 +21,20 @@ extension GateInput {
 
     /// A workload has one lease, and only the replicas of GPU workloads are recorded for each agent.
     private func intrusion(of change: TargetChange, into lease: WorkloadLease) -> String? {
-        guard let agent = request.agent?.name, let holder = lease.agent, holder != agent, lease.policy == nil else {
-            return nil
+        guard let agent = request.agent?.name, let holder = lease.agent, lease.policy == nil else { return nil }
+        let entry: CountedWorkload? = context.commitments.workloads.first { $0.isTarget(of: change, in: request) }
+        guard holder != agent else {
+            guard let planned = change.state.lease, planned.start == .renewed, lease.ending.isCreated != true,
+                let until = lease.until, context.now + planned.length.duration < until,
+                entry?.hasShares(above: lease.ending.patch, besides: agent) == true
+            else { return nil }
+            return "a shorter lease would also end the replicas of another agent; scale down your own instead"
         }
         if change.state.lease?.start == .renewed {
             return
                 "only agent \(holder) can change the time of its lease; ask for none, and the change ends with that one"
         }
-        let hasShares: Bool = context.commitments.workloads.contains { $0.isTarget(of: change, in: request) }
-        guard !hasShares, lease.ending.isRaised(by: change) else { return nil }
+        guard entry == nil, lease.ending.isRaised(by: change) else { return nil }
         return "agent \(holder) has leased its size, and only that agent or a person can raise it until the lease ends"
     }
 

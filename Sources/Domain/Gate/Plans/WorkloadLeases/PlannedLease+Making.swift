@@ -108,13 +108,17 @@ extension PlannedLease {
         let own = OwnChanges(decoded: DecodedChange(change), request: request, context: context)
         // The history of the hour does not show what a person has added or taken over since.
         let entry: CountedWorkload? = context.commitments.workloads.first { $0.isTarget(of: change, in: request) }
-        let lasting: Int64? = entry?.ending?.isCreated == true ? nil : entry?.ending?.patch["replicas"]?.integerValue
+        let lasting: Int? = entry?.sizeBelowLastShare
         let wasTaken: Bool = context.commitments.leases.contains {
             $0.isForeign == true && $0.hasTarget(of: change, in: request.namespace)
         }
         if entry?.isReleased == true || (wasTaken && lasting == nil) { return nil }
+        if let last = entry?.shares.last?.agent ?? entry?.agent, last != request.agent?.name ?? last {
+            throw WorkloadEnding.Refusal(
+                message: "it would end what agent \(last) has added; scale down your own replicas instead")
+        }
         if own.isCreation, lasting ?? 0 == 0 { return try .stopping(change) }
-        guard let replicas = own.earlierReplicas.map({ max($0, Int(clamping: lasting ?? 0)) }) else { return nil }
+        guard let replicas = own.earlierReplicas.map({ max($0, lasting ?? 0) }) else { return nil }
         var earlier = change
         earlier.before?["replicas"] = replicas.json
         return try .of(earlier, context.policies.workloadKinds)
