@@ -16,7 +16,8 @@ STOP_TIME, REPORT_TIME = 30, 120
 class EndStory(Team):
     def __init__(self, world, name, plot):
         # Only an agent that sends tasks needs a controller that can write its workloads.
-        super().__init__(world, name, is_direct_only=plot.end != "task" and plot.kind != "careless")
+        sends_tasks = plot.end == "task" or plot.kind in ("careless", "shared-task")
+        super().__init__(world, name, is_direct_only=not sends_tasks)
         self.plot = plot
         # Long enough for all that precedes the end. A CronJob waits for a full minute.
         slow_steps = [plot.kind == "CronJob", "karpenter" in plot.neighbors, "spot-loss" in plot.neighbors]

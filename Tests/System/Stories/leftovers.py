@@ -185,3 +185,15 @@ class LeftoverStory(GrantStory):
         self.refused(lambda: peer.patch(self.work, self.leased({"metadata": {}})), "a shorter lease")
         self.expect_gone(end + self.world.downtime(since=end - 60))
         self.expect_steady(time.time() + 5, lambda: self.pods() == 2, "a replica without a lease was stopped")
+
+    def shared_task(self):
+        peer = self.add_peer()
+        self.work = self.person.create(self.workload("Deployment", size=1))
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "work"}
+        task = self.request("more", lease="1h", changes=[{"name": "more", "target": target, "spec": {"replicas": 2}}])
+        until("the task is done", lambda: self.status(task)["phase"] == "Succeeded", every=2)
+        self.write(lambda: peer.patch(self.work, {"spec": {"replicas": 3}}, "/scale"))
+        self.expect_running()
+        self.person.delete(task)
+        self.expect_steady(time.time() + 80, lambda: self.pods() == 3, "another agent's replica ended early")
+        self.note = "it keeps its end"

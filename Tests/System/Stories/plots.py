@@ -55,13 +55,13 @@ NAMED = {
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),
+    **{name: Plot("leftover", name) for name in ("shared-task", "shared-lease", "two-agents")},
     "second-try": Plot("grant", "second-try"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
     **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},
     **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume")},
-    **{name: Plot("leftover", name) for name in ("two-agents", "shared-lease")},
 }
 
 

@@ -292,6 +292,11 @@ struct WorkloadLeaseReconciler: Reconciler {
         guard lease.endsWithTask == true, let task = lease.task,
             lease.grant != nil || context.cluster.tasks.store[ObjectKey(namespace: lease.namespace, name: task)] == nil
         else { return nil }
+        // Other agents were promised the lease's own end for what they added.
+        let isShared: Bool = context.cluster.countedWorkloads.contains {
+            !$0.shares.isEmpty && $0.endedAt == nil && $0.uid == lease.uid
+        }
+        if isShared, lease.ending.isCreated != true { return nil }
         return LeaseStep.Term(
             until: now, noticeAt: now, shortestNotice: Self.noticeWithoutTask,
             cause: "its task was deleted, so its time ends")
