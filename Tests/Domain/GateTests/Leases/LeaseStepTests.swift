@@ -246,7 +246,7 @@ struct LeaseStepTests {
         var list = WorkloadList([entry, scaled])
         list.leases = [lease]
         #expect(AgentWork.all(in: list, currency: nil).map(\.canEnd) == [false, true])
-        list.revoke([lease.orderKey], in: "", at: Fixture.now)
+        list.revoke([lease.orderKey + "/bot"], in: "", at: Fixture.now)
         #expect(list.leases.map(\.ending.patch) == [["replicas": 1]])
     }
 
