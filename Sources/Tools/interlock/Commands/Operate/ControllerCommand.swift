@@ -79,6 +79,7 @@ struct ControllerCommand: AsyncParsableCommand {
         guard (1...600).contains(admissionGrace.seconds) else {
             throw CommandExit.error("--admission-grace must be between 1 and 600 seconds")
         }
+        Allocator.limitRetainedMemory()
         let telemetry = telemetryOptions.start(version: InterlockVersion.text)
         let logger = Logger(label: "interlock")
         var configuration = try connection.clientConfiguration()
