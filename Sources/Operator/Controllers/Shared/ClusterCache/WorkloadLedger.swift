@@ -11,7 +11,7 @@ final class WorkloadLedger: Sendable {
     /// The outcome of the write that contains one change.
     struct Receipt: Sendable {
         fileprivate let outcome: AsyncThrowingStream<Never, any Error>
-        /// Whether the write has only this change, and follows one that succeeded. It is then all but certain to succeed.
+        /// Whether the write starts at once, and follows one that succeeded. It is then all but certain to succeed.
         let isRoutine: Bool
 
         /// Throws if the change may not be stored.
@@ -24,13 +24,19 @@ final class WorkloadLedger: Sendable {
     private typealias Waiter = AsyncThrowingStream<Never, any Error>.Continuation
 
     private struct State {
-        /// Nil unless a write is under way.
+        /// Nil if the API server has all changes.
         var newest: SpendLedger?
+        /// The stored ledger, while no write is under way and `newest` has only changes that can wait.
+        var postponed: SpendLedger?
         /// For the changes that the write under way does not contain.
         var waiters: [Waiter] = []
     }
 
     private static let outdated: ControllerError = .outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
+
+    /// From so many entries and leases on, a write takes long enough to delay the next admission.
+    private static let largeSize: Int = 100
+    private static let longestPostponement: Duration = .seconds(3)
 
     private let cache: LedgerAssumeCache
     // A mutex: decisions read while a write ends.
@@ -41,6 +47,12 @@ final class WorkloadLedger: Sendable {
     /// Nil if it is missing or unreadable. An unreadable ledger stops admissions.
     var current: SpendLedger? { state.withLock { $0.newest } ?? stored }
 
+    /// Nil unless it exists and cannot be read.
+    var problem: String? {
+        guard current == nil, case .unreadable(let message) = cache[SpendLedger.workloadsName] else { return nil }
+        return message
+    }
+
     private var stored: SpendLedger? {
         guard case .ledger(let ledger) = cache[SpendLedger.workloadsName] else { return nil }
         return ledger
@@ -48,23 +60,44 @@ final class WorkloadLedger: Sendable {
 
     /// Throws if the ledger has changed since `ledger` was read.
     ///
-    /// - Returns: nil if the API server has this status already.
-    func set(_ status: SpendLedgerStatus, of ledger: SpendLedger, through client: any ClusterClient) throws -> Receipt?
-    {
+    /// - Parameter canWait: whether the next leader would make the same change. In a large ledger, it then joins the next write.
+    /// - Returns: nil if there is nothing to wait for.
+    func set(
+        _ status: SpendLedgerStatus, of ledger: SpendLedger, canWait: Bool = false, through client: any ClusterClient
+    ) throws -> Receipt? {
         try state.withLock { state in
-            let isIdle: Bool = state.newest == nil
-            guard let base = state.newest ?? stored, base.status == ledger.status else { throw Self.outdated }
-            if isIdle, status == base.status { return nil }
-            let (outcome, waiter) = AsyncThrowingStream.makeStream(of: Never.self)
-            let receipt = Receipt(outcome: outcome, isRoutine: isIdle && cache.isOwn(base))
-            state.newest = base
+            guard let latest = state.newest ?? stored, latest.status == ledger.status else { throw Self.outdated }
+            // Nil while a write is under way.
+            let base: SpendLedger? = state.newest == nil ? latest : state.postponed
+            if base != nil, status == latest.status { return nil }
+            state.newest = latest
             state.newest?.status = status
-            if isIdle {
+            if canWait, status.workloads.count + status.leases.count >= Self.largeSize {
+                if let base, state.postponed == nil { postpone(over: base, &state, through: client) }
+                return nil
+            }
+            let (outcome, waiter) = AsyncThrowingStream.makeStream(of: Never.self)
+            let isRoutine: Bool = base.map { cache.isOwn($0) && $0.metadata == stored?.metadata } ?? false
+            if let base {
+                state.postponed = nil
                 Task { await write(status, over: base, for: [waiter], through: client) }
             } else {
                 state.waiters.append(waiter)
             }
-            return receipt
+            return Receipt(outcome: outcome, isRoutine: isRoutine)
+        }
+    }
+
+    private func postpone(over base: SpendLedger, _ locked: inout State, through client: any ClusterClient) {
+        locked.postponed = base
+        Task {
+            try await Task.sleep(for: Self.longestPostponement)
+            let status: SpendLedgerStatus? = state.withLock { state in
+                guard state.postponed?.metadata == base.metadata else { return nil }
+                state.postponed = nil
+                return state.newest?.status
+            }
+            if let status { await write(status, over: base, for: [], through: client) }
         }
     }
 
@@ -74,7 +107,10 @@ final class WorkloadLedger: Sendable {
         do {
             guard let written = try await cache.write(status, of: base, through: client) else { throw Self.outdated }
             state.withLock { state in
-                guard let next = state.newest?.status, !state.waiters.isEmpty else { return state.newest = nil }
+                guard let next = state.newest?.status, !state.waiters.isEmpty || next != status else {
+                    return state.newest = nil
+                }
+                if state.waiters.isEmpty { return postpone(over: written, &state, through: client) }
                 let later: [Waiter] = exchange(&state.waiters, with: [])
                 Task { await write(next, over: written, for: later, through: client) }
             }

@@ -26,12 +26,13 @@ struct WorkloadLedgerTests {
     }
 
     private static func edit(
-        _ ledger: WorkloadLedger, on cluster: TestCluster, _ change: (inout [CountedWorkload]) -> Void
+        _ ledger: WorkloadLedger, on cluster: TestCluster, canWait: Bool = false,
+        _ change: (inout [CountedWorkload]) -> Void
     ) throws -> WorkloadLedger.Receipt? {
         let current = try #require(ledger.current)
         var status = current.status
         change(&status.workloads)
-        return try ledger.set(status, of: current, through: cluster.access)
+        return try ledger.set(status, of: current, canWait: canWait, through: cluster.access)
     }
 
     @Test("a patch has only the entries that changed")
@@ -79,6 +80,25 @@ struct WorkloadLedgerTests {
                 try await Self.edit(ledger, on: cluster) { $0.removeLast() }?.wait()
             }
             #expect(try await cluster.read(SpendLedger.self, Self.key)?.status.workloads == foreign)
+        }
+    }
+
+    @Test(
+        "in a large ledger, a change that can wait counts at once, and is stored with the next one or by itself",
+        arguments: [false, true], [false, true])
+    func postponed(isDuringWrite: Bool, isFollowed: Bool) async throws {
+        try await TestCluster.withDevCluster { cluster in
+            func stored() async throws -> Int? {
+                try await cluster.read(SpendLedger.self, Self.key)?.status.workloads.count
+            }
+            let ledger = try await Self.open(on: cluster)
+            let first = try Self.edit(ledger, on: cluster) { $0 = (0..<110).map(Self.entry) }
+            if !isDuringWrite { try await first?.wait() }
+            let receipt = try Self.edit(ledger, on: cluster, canWait: true) { $0.removeLast() }
+            #expect(receipt == nil && ledger.current?.status.workloads.count == 109)
+            guard isFollowed else { return try await poll("the postponed write") { try await stored() == 109 } }
+            try await Self.edit(ledger, on: cluster) { $0.removeFirst() }?.wait()
+            #expect(try await stored() == 108)
         }
     }
 }

@@ -65,17 +65,21 @@ extension Ledgers {
     }
 
     /// Changes the list between two admissions. Throws if another process has written it.
-    func updateWorkloads(_ change: (inout WorkloadList) throws -> Void) async throws {
-        try await beginUpdateOfWorkloads(change)?.wait()
+    ///
+    /// - Parameter canWait: as for `WorkloadLedger.set`.
+    func updateWorkloads(canWait: Bool = false, _ change: (inout WorkloadList) throws -> Void) async throws {
+        try await beginUpdateOfWorkloads(canWait: canWait, change)?.wait()
     }
 
     /// The same without waiting for the API server. Readers in this process see the change at once.
-    func beginUpdateOfWorkloads(_ change: (inout WorkloadList) throws -> Void) async throws -> WorkloadLedger.Receipt? {
+    func beginUpdateOfWorkloads(canWait: Bool = false, _ change: (inout WorkloadList) throws -> Void) async throws
+        -> WorkloadLedger.Receipt?
+    {
         try await lock.betweenAdmissions {
             guard let ledger = context.cluster.workloadLedger.current else { return nil }
             var list = WorkloadList(ledger.status)
             try change(&list)
-            return try write(list, to: ledger)
+            return try write(list, to: ledger, canWait: canWait)
         }
     }
 
@@ -147,7 +151,7 @@ extension Ledgers {
                     metadata: ["workload": "\(entry.title)", "error": "\(status)"])
             }
         }
-        try await updateWorkloads { [readings] list in
+        try await updateWorkloads(canWait: readings.allSatisfy(\.entry.shares.isEmpty)) { [readings] list in
             let snapshot: Snapshot = try lock.assumed.snapshot(at: context.now())
             list.forget(endedBefore: context.cluster.countedUntil ?? snapshot.now)
             list.settle(in: namespace, snapshot)
@@ -164,11 +168,14 @@ extension Ledgers {
         return !task.status.steps.contains { $0.name == entry.change && $0.phase == .done }
     }
 
-    private func write(_ list: WorkloadList, to ledger: SpendLedger) throws -> WorkloadLedger.Receipt? {
+    private func write(_ list: WorkloadList, to ledger: SpendLedger, canWait: Bool = false) throws -> WorkloadLedger
+        .Receipt?
+    {
         var status = ledger.status
         (status.workloads, status.increases, status.operations) = (list.entries, list.increases, list.operations)
         (status.leases, status.grants) = (list.leases, list.grants)
-        return try context.cluster.workloadLedger.set(status, of: ledger, through: context.client(of: self))
+        return try context.cluster.workloadLedger.set(
+            status, of: ledger, canWait: canWait, through: context.client(of: self))
     }
 }
 
