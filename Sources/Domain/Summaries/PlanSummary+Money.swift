@@ -19,7 +19,12 @@ extension PlanSummary.Cost {
             // A plan of an earlier release does not say which part ends with its Jobs.
             let monthly = cost.monthly.delta - (explanation.hourlyOfJobs ?? .zero) * Money.hoursPerMonth
             monthlyDelta = monthly
-            text += ", \(monthly.signedText) per month"
+            // A change of an existing Job ends with its deadline too.
+            if monthly == .zero, !hasJobs, explanation.hourlyOfJobs != nil, let jobs = cost.worstCase {
+                text += ", at most \(jobs.text) until its deadline"
+            } else {
+                text += ", \(monthly.signedText) per month"
+            }
             if hasJobs, cost.unnoticed != nil { text += ", with no limit on the total" }
         }
         if let jobs = explanation.hourlyOfJobs, !term.isLimited {

@@ -120,6 +120,32 @@ class GrantStory(EndStory):
         self.revoke(size=1)
         require(not self.admin.get(persons)["spec"]["suspend"], "the person's Job was stopped")
 
+    def last_run(self):
+        self.begin(gpus=3)
+        schedule = self.passes(self.named("CronJob", "often", size=3))
+        self.expect_running()
+        patiently(lambda: self.agent.patch(schedule, {"spec": {"suspend": True}}))
+        self.refused(lambda: self.agent.create(self.named("Job", "next")), "would have 4 GPUs")
+        self.person.delete(make("Job", self.status(schedule)["active"][0]["name"], self.name))
+        until("the run is over", lambda: not self.status(schedule).get("active"))
+        self.passes(self.named("Job", "next"))
+        self.revoke(size=1)
+
+    def stuck_rollout(self):
+        self.begin(gpus=4)
+        server = self.passes(self.named("Deployment", "server", gpus=3))
+        until("the server is ready", lambda: self.status(server).get("readyReplicas"))
+
+        def update(gpus):
+            spec = self.named("Deployment", "server", gpus=gpus)["spec"]
+            spec["template"]["spec"]["containers"][0]["image"] += "-bad"
+            return lambda: self.agent.patch(server, {"spec": spec})
+
+        self.refused(update(3), "6 GPUs during a rollout")
+        patiently(update(1))
+        self.refused(lambda: self.agent.create(self.named("Job", "next")), "would have 5 GPUs")
+        self.revoke(size=2)
+
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)
         self.begin(gpus=2)

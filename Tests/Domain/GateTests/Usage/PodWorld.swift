@@ -64,14 +64,16 @@ struct PodWorld {
         addNode("pooled", "big", gpus: 4, labels: pool)
     }
 
-    mutating func addNode(_ name: String, _ type: String, gpus: Int, labels: [String: String] = [:]) {
+    mutating func addNode(
+        _ name: String, _ type: String, gpus: Int, labels: [String: String] = [:], createdAt: Timestamp? = nil
+    ) {
         let all = labels.merging([
             "node.kubernetes.io/instance-type": type, "topology.kubernetes.io/region": "eu-west-1",
         ]) {
             first, _ in first
         }
         let node: JSONValue = [
-            "metadata": ["name": .string(name), "labels": all.json],
+            "metadata": ["name": .string(name), "labels": all.json, "creationTimestamp": createdAt?.json ?? .null],
             "status": ["capacity": ["nvidia.com/gpu": gpus.json]],
         ]
         workloads.set(ClusterNode(PackedJSON(node)), named: name, at: now)

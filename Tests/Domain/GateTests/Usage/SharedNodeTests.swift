@@ -89,6 +89,36 @@ struct SharedNodeTests {
         #expect(world.spent { $0.isAssumed == true }.money == Money(18) && world.spent().money == Money(48))
     }
 
+    enum Launch: CaseIterable {
+        case deletedDuringBoot, neverScheduled, usedByAnother, otherFleet, foreignJob
+    }
+
+    @Test("a grant assumes the cost of a node that its pod launched and never ran on", arguments: Launch.allCases)
+    func unusedNode(launch: Launch) {
+        var (world, grant) = (Self.world(), GrantStatus())
+        (grant.through, grant.countsNodes, grant.objects) = (world.now, true, ["uid": "Job/train"])
+        world.workloads.podsWatchedSince = world.now
+        func pass(minutes: Int) {
+            for _ in 0..<minutes {
+                world.now = world.now + .seconds(60)
+                grant = GrantMeter(grant, in: "shop", leases: [], Snapshot(world.context)).status
+                world.workloads.forget(endedBefore: world.now + .seconds(-60))
+            }
+        }
+        let pod = PodWorld.pod(gpus: 1, launch == .otherFleet ? ["nodeSelector": ["fleet": "shop"]] : Self.fleet)
+        world.run("one", pod, on: nil, owner: WorkloadID(.job, launch == .foreignJob ? "other" : "train"))
+        if launch != .neverScheduled { world.delete(pod: "one") }
+        pass(minutes: 3)
+        world.addNode(
+            "auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: world.now)
+        if launch == .usedByAnother { world.run("two", pod, on: "auto") }
+        pass(minutes: 5)
+        world.workloads.set(nil, named: "auto", at: world.now)
+        pass(minutes: 3)
+        #expect(grant.assumed == Money([.deletedDuringBoot, .neverScheduled].contains(launch) ? 4 : 0))
+        #expect(grant.spent == .zero)
+    }
+
     private static func hourly(of pod: JSONValue, replicas: Int = 1, flavors: [JSONValue] = [], in world: PodWorld)
         -> Money?
     {

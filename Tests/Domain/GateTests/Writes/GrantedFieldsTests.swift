@@ -79,4 +79,14 @@ struct GrantedFieldsTests {
         let value = try #require(try Self.values("metadata: {annotations: {example.com/token: hunter2}}").first ?? nil)
         #expect(value.contains("example.com/token") && !value.contains("hunter2"))
     }
+
+    @Test("an accepted volume covers smaller ones", arguments: [("500Mi", true), ("100Gi", true), ("1Ti", false)])
+    func volume(size: String, isCovered: Bool) {
+        func gaps(_ size: String) -> [GrantedFields.Gap] {
+            let spec: JSONValue = ["spec": ["resources": ["requests": ["storage": size.json]]]]
+            let write = ObjectWrite(from: nil, to: WriteWorld.object("PersistentVolumeClaim", spec))
+            return GrantedFields(specOf: write.change(named: "write")).gaps
+        }
+        #expect(gaps(size).map { $0.isCovered(by: Set(gaps("100Gi").compactMap(\.value))) } == [isCovered])
+    }
 }

@@ -12,6 +12,7 @@ package struct ClusterWorkloads: Sendable {
     private var nodePools: [String: ClusterNodePool] = [:]
     /// By the names of nodes that may be autoscaled, including unknown ones.
     private var tenants: [String: NodeTenants] = [:]
+    private var unused: UnusedNodes = UnusedNodes()
     private var forgottenBefore: Timestamp?
     private var unpriced: UnpricedPods = UnpricedPods()
     package private(set) var queues: Queues = Queues()
@@ -45,7 +46,7 @@ package struct ClusterWorkloads: Sendable {
             ?? ClusterMachines(nodes.values.filter { $0.deletedAt == nil }.map(\.node), Array(nodePools.values))
         let inventory = WorkloadInventory(
             sections: sections, nodes: nodes, machines: machines, queues: queues, unread: unread,
-            podsWatchedSince: podsWatchedSince, tenants: tenants,
+            podsWatchedSince: podsWatchedSince, tenants: tenants, unused: unused,
             tenantsSince: [forgottenBefore, podsWatchedSince.map { $0 + .seconds(-3_600) }].compactMap(\.self).max())
         self.machines = machines
         current = inventory
@@ -108,6 +109,7 @@ package struct ClusterWorkloads: Sendable {
 
     private mutating func noteTenant(_ pod: PodRecord?, in namespace: String, endedAt: Timestamp? = nil) {
         guard let pod, let node = pod.node, let from = pod.from, mayBeShared(node: node) else { return }
+        unused.present[node] = nil
         tenants[node, default: NodeTenants()].pods[pod.uid] = NodeTenants.Tenant(
             namespace: namespace, template: pod.template, from: from, until: pod.until ?? endedAt)
         guard nodes[node]?.emptyTime != nil else { return }
@@ -118,6 +120,9 @@ package struct ClusterWorkloads: Sendable {
     @discardableResult
     package mutating func delete(pod key: ObjectKey, at now: Timestamp, lastSeen: Timestamp? = nil) -> Bool {
         unpriced.set(nil, for: key)
+        if let waiter = namespaces[key.namespace]?.waiter(named: key.name, in: key.namespace, at: now) {
+            unused.add(waiter)
+        }
         noteTenant(namespaces[key.namespace]?.pods[key.name], in: key.namespace, endedAt: now)
         return update(key.namespace) { workloads in
             workloads.delete(pod: key.name, at: now, lastSeen: lastSeen)
@@ -142,6 +147,7 @@ package struct ClusterWorkloads: Sendable {
         let new = node.map { KnownNode($0, nodePools, after: nodes[name]) } ?? nodes[name].map { $0.deleted(at: now) }
         guard new != nodes[name] else { return false }
         let wasFixed: Bool = !mayBeShared(node: name)
+        if let new { noteUse(of: new, at: now) }
         nodes[name] = new
         if new?.mayBeAutoscaled != true {
             tenants[name] = nil
@@ -160,6 +166,23 @@ package struct ClusterWorkloads: Sendable {
         outdateNamespaces(on: name)
         forgetMachines()
         return true
+    }
+
+    private mutating func noteUse(of known: KnownNode, at now: Timestamp) {
+        let name: String = known.node.name
+        guard known.deletedAt == nil else {
+            guard unused.present[name] != nil else { return }
+            let pending: [UnusedNodes.Waiter] = namespaces.flatMap { namespace, workloads in
+                workloads.pods.keys.compactMap { workloads.waiter(named: $0, in: namespace, at: now) }
+            }
+            return unused.remove(known, beside: pending)
+        }
+        // An older node may have had pods that were never seen, or are forgotten.
+        let isNew: Bool =
+            known.node.createdAt.map { created in
+                now - created < NodeTenants.launchTime && podsWatchedSince.map { $0.second <= created.second } == true
+            } ?? false
+        if isNew, known.mayBeShared, known.emptyTime != nil, tenants[name] == nil { unused.present[name] = known }
     }
 
     /// - Parameter object: a NodePool of Karpenter; nil if it was deleted.
@@ -204,6 +227,7 @@ package struct ClusterWorkloads: Sendable {
     /// Drops the deleted pods and nodes that every ledger has counted.
     package mutating func forget(endedBefore time: Timestamp) {
         forgottenBefore = time
+        unused.forget(endedBefore: time)
         // The last pods of a node pay for it while it is empty, and a later pod must not pass for its first one.
         for (name, old) in tenants where old.pods.values.contains(where: { $0.until != nil }) {
             let node: KnownNode? = nodes[name].flatMap { $0.deletedAt.map { $0 <= time } == true ? nil : $0 }

@@ -54,6 +54,7 @@ package final class WorkloadInventory: Sendable {
     private let byNamespace: [String: Section]
     let nodes: [String: KnownNode]
     let tenants: [String: NodeTenants]
+    let unused: UnusedNodes
     /// A new ledger counts from an earlier time, for which most neighbors of a pod are no longer known.
     let tenantsSince: Timestamp?
     package let machines: ClusterMachines
@@ -72,9 +73,9 @@ package final class WorkloadInventory: Sendable {
     init(
         sections: [String: Section], nodes: [String: KnownNode], machines: ClusterMachines, queues: Queues,
         unread: [UnreadWorkloads], podsWatchedSince: Timestamp? = nil, tenants: [String: NodeTenants] = [:],
-        tenantsSince: Timestamp? = nil
+        unused: UnusedNodes = UnusedNodes(), tenantsSince: Timestamp? = nil
     ) {
-        (self.tenants, self.tenantsSince) = (tenants, tenantsSince)
+        (self.tenants, self.unused, self.tenantsSince) = (tenants, unused, tenantsSince)
         self.sections = sections.values.sorted { $0.namespace < $1.namespace }
         byNamespace = sections
         self.nodes = nodes

@@ -7,7 +7,7 @@ extension GateInput {
     package var reasonAgainstGrant: String? { changes.lazy.compactMap(\.outsideOfGrant).first }
 
     /// What the workload of the request needs under a grant; nil if that has no limit.
-    package var leasedSize: LeasedSize? { changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) } }
+    var leasedSize: LeasedSize? { changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) } }
 
     /// What an approver has to accept before the request joins its grant, in words; nil if nothing.
     package var unacceptedByGrant: String? {

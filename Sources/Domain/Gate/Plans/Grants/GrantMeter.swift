@@ -15,6 +15,8 @@ package struct GrantMeter: Sendable {
     private var running: Set<WorkloadID>?
     /// What the nodes that they have left can still cost.
     private var emptyNodes: [WorkloadID: Money] = [:]
+    /// The same for nodes that they have launched without running on them.
+    private var unusedNodes: Money = .zero
     /// What the agent's workloads that it does not end pay per hour for accelerator nodes.
     private var keptNodes: [WorkloadID: Money] = [:]
     /// Up to now, without assumptions.
@@ -77,6 +79,7 @@ package struct GrantMeter: Sendable {
         for (owner, time, cost) in costs?.startups ?? [] where owners.contains(owner) && earlier.countsNodes == true {
             charge(time <= through ? cost : .zero, to: owner, untilNow: cost)
         }
+        if earlier.countsNodes == true { assumeUnusedNodes(of: owners, in: namespace, through: through, context) }
         // A person's autoscaler can add more than was admitted. The pods of an ended workload are about to go.
         if status.gpus > 0 { status.gpus = max(status.gpus, Accelerators.gpus(inUnits: present.gpuUnits)) }
         // Pods that were deleted while no controller watched may have run until it did.
@@ -93,6 +96,24 @@ package struct GrantMeter: Sendable {
         for (title, _) in status.mostExpensive.filter({ !active.contains($0.key) }).dropFirst(GrantStatus.maximumCosts)
         {
             status.costs[title] = nil
+        }
+    }
+
+    private mutating func assumeUnusedNodes(
+        of owners: Set<WorkloadID>, in namespace: String, through: Timestamp, _ context: GateContext
+    ) {
+        for node in context.commitments.existing.unused.costs(in: namespace, prices: context.prices, at: context.now)
+        where node.leftAt.map({ $0 > status.through }) ?? true {
+            // The lease of a deleted workload can be forgotten before its node has even started.
+            let isOwn: Bool = node.chain.contains {
+                owners.contains($0) || status.objects.values.contains("\($0.kind.name)/\($0.name)")
+            }
+            guard isOwn else { continue }
+            if node.leftAt.map({ $0 <= through }) == true {
+                status.assumed = status.assumed + node.cost
+            } else {
+                unusedNodes = unusedNodes + node.cost
+            }
         }
     }
 
@@ -132,7 +153,10 @@ package struct GrantMeter: Sendable {
         }
         if status.stoppedAt == nil {
             let isExhausted: Bool = status.terms.gpus > 0 && status.terms.budget.map { measured >= $0 } == true
-            let isRevoked: Bool = isRevoked || leases.contains { $0.isRevoked == true && $0.endedAt == nil }
+            // A halt can end a workload before this status is stored. Only a later approval overrules that.
+            let isRevoked: Bool =
+                isRevoked
+                || leases.contains { $0.isRevoked == true && $0.endedAt.map { $0 > status.approvedAt } ?? true }
             status.endReason = isRevoked ? .revoked : status.until <= now ? .expired : isExhausted ? .exhausted : nil
             if status.endReason != nil { (status.stoppedAt, status.revokedBy) = (now.withoutFraction, revoker) }
             if status.term(at: now).noticeAt <= now { status.noticeAt = status.noticeAt ?? now.withoutFraction }
@@ -150,12 +174,12 @@ package struct GrantMeter: Sendable {
         }
         (status.endedAt, status.hourly, status.gpus) = (now.withoutFraction, .zero, 0)
         // An empty node can stay for hours, and the report must not wait for it.
-        status.assumed = emptyNodes.values.reduce(status.assumed, +)
+        status.assumed = emptyNodes.values.reduce(status.assumed + unusedNodes, +)
         let kept: [String] = keptNodes.sorted { $0.value > $1.value }.prefix(3).map {
             "\($0.kind.name) \($0.name), which it does not end, keeps an accelerator node for \($1.text) \(status.currency ?? "") per hour"
         }
         let parts: [String] =
-            [status.reportText] + (emptyNodes.isEmpty ? [] : ["its empty nodes have yet to leave"]) + kept
+            [status.reportText] + (emptyNodes.isEmpty ? [] : ["at its end, its empty nodes had yet to leave"]) + kept
         (status.report, status.delay) = (parts.joined(separator: "; "), nil)
     }
 
@@ -178,7 +202,7 @@ extension WorkloadLease {
 extension GrantStatus {
     /// When its workloads end: at its time, or when the money runs out at the present rate.
     package func term(at now: Timestamp) -> LeaseStep.Term {
-        let own = LeaseTerm(from: until + (.zero - terms.duration.duration), until: until)
+        let own = LeaseTerm(from: approvedAt, until: until)
         let notice: Duration = until - own.warning
         if let stoppedAt, endReason != .expired {
             return LeaseStep.Term(until: stoppedAt, noticeAt: stoppedAt, shortestNotice: .zero, cause: endText)
@@ -197,6 +221,8 @@ extension GrantStatus {
         // The agent has known this end since the approval, so a late notice does not move it.
         return LeaseStep.Term(until: until, noticeAt: own.warning, shortestNotice: .zero, cause: "its grant ends")
     }
+
+    fileprivate var approvedAt: Timestamp { until + (.zero - terms.duration.duration) }
 
     fileprivate var unleasedWorkloads: Set<WorkloadID> {
         Set(

@@ -70,7 +70,20 @@ struct GrantReview {
                 GrantedFields.Gap(value: nil, paths: decoded.differences.map(\.path).filter { $0.contains("/labels/") })
             )
         }
-        return (found + [overrun].compactMap(\.self)).filter { !$0.isCovered(by: accepted) }
+        return (found + [overrun, surge].compactMap(\.self)).filter { !$0.isCovered(by: accepted) }
+    }
+
+    /// The extra pods of a rollout are usually gone within minutes, so a person can accept them beyond the grant's GPUs.
+    private var surge: GrantedFields.Gap? {
+        guard change.surgePods > 0, var size = LeasedSize(of: decoded, context.policies.workloadKinds) else {
+            return nil
+        }
+        size.gpus = decoded.peakGPUs(at: size)
+        var room = GrantRoom(of: grant.status, in: namespace, context.commitments.leases, context)
+        guard room.take(size, for: decoded).contains(where: { $0.resource == "GPUs" }) else { return nil }
+        return GrantedFields.Gap(
+            value: "\(room.used.gpus) GPUs during a rollout (which maxSurge 0 avoids)",
+            paths: [decoded.differences.first?.path ?? "/spec"])
     }
 
     /// Many nodes or a long grace period can cost more after the end than the approvers of the grant have read.

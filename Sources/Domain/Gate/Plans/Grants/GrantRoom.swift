@@ -40,9 +40,8 @@ struct GrantRoom {
     /// - Returns: the ceilings that the workload exceeds with its new size.
     mutating func take(_ size: LeasedSize, for change: DecodedChange) -> [Excess] {
         guard !change.waitsInQueue else { return excess(of: size, over: LeasedSize()) }
-        let own: LeasedSize? = started.first { leases[$0].isAbout(change.change, in: namespace) }.flatMap {
-            leases[$0].size
-        }
+        let own: LeasedSize? = started.first { isReplaced(leases[$0], by: change.change) }.flatMap { leases[$0].size }
+        let size: LeasedSize = change.keepsOldPods ? size.combined(with: own, by: max) : size
         let before: LeasedSize = used
         if change.change.operation == .run, change.change.direct == nil {
             add(job: size, of: nil)
@@ -50,6 +49,13 @@ struct GrantRoom {
             used = used.combined(with: own, by: -).combined(with: size, by: +)
         }
         return excess(of: used, over: before)
+    }
+
+    /// Of two attempts to create one name, as after a timeout, only one can succeed.
+    private func isReplaced(_ lease: WorkloadLease, by change: TargetChange) -> Bool {
+        lease.isAbout(change, in: namespace)
+            || (change.direct?.verb == .create && lease.from == nil && lease.writer == nil
+                && lease.id == WorkloadID(change.kind, change.target))
     }
 
     private mutating func add(job size: LeasedSize?, of task: String?) {

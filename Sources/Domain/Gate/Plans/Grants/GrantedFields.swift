@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCEL
 
 /// Finds the values of an object that an approver must accept before a grant covers them.
 ///
@@ -20,8 +21,18 @@ package struct GrantedFields {
         let paths: [String]
 
         func isCovered(by accepted: Set<String>) -> Bool {
-            value.map { accepted.contains($0) || accepted.contains($0.replacing(GrantedFields.readOnly, with: "")) }
-                ?? false
+            guard let value else { return false }
+            if accepted.contains(value) || accepted.contains(value.replacing(GrantedFields.readOnly, with: "")) {
+                return true
+            }
+            guard let size = Self.volumeSize(in: value) else { return false }
+            return accepted.compactMap(Self.volumeSize).contains { $0 >= size }
+        }
+
+        /// Nil for any other value. A size that cannot be read covers only itself.
+        private static func volumeSize(in value: String) -> Quantity? {
+            let field: String = "PersistentVolumeClaim resources.requests.storage="
+            return value.hasPrefix(field) ? try? Quantity(parsing: String(value.dropFirst(field.count))) : nil
         }
     }
 

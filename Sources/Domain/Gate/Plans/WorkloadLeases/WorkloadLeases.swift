@@ -127,7 +127,10 @@ extension WorkloadLease {
 
     /// The write may be lost, so only a reading of the workload lowers its size.
     fileprivate mutating func grow(to change: DecodedChange, _ input: GateInput) {
-        size = LeasedSize(of: change, input.context.policies.workloadKinds)?.combined(with: size, by: max) ?? size
+        if var new = LeasedSize(of: change, input.context.policies.workloadKinds) {
+            new.gpus = change.peakGPUs(at: new)
+            size = new.combined(with: size, by: max)
+        }
         if let workload = change.workload, workload.mayGrow { nodes = workload.most.after.leasedNodes }
     }
 
@@ -136,6 +139,12 @@ extension WorkloadLease {
         if change.operation != .delete { ending.note(change.after, at: now) }
         // It exists, so from now on its absence means that it is gone, and not that it has yet to come.
         if ending.isCreated == true, uid != nil { from = from ?? now }
+        // The lease stays until the autoscaler has acted on its lower limits, because deleting it before would keep the replicas.
+        if kind == .horizontalPodAutoscaler, endedAt == nil, ending.remainder(for: change.before) != nil,
+            change.after != nil, ending.remainder(for: change.after) == nil
+        {
+            (pendingUntil, version) = (now + WorkloadList.writeTime, nil)
+        }
         guard ending.isRaised(by: change) else { return }
         guard endedAt != nil else {
             if change.direct != nil {

@@ -80,7 +80,8 @@ struct WorkloadEnder: Sendable {
         if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
             let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
                 TargetChange(unchanged: live))
-            reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change)).leasedSize
+            reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change)).leasedSize(
+                after: lease.size)
         }
         return reading
     }
