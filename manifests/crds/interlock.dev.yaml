@@ -14141,6 +14141,10 @@ spec:
                       description: 'For Scale: the highest replica count before it.'
                       type: integer
                       format: int64
+                    added:
+                      description: 'For Scale: the replicas that it added, less those that it removed.'
+                      type: integer
+                      format: int64
                   required:
                   - operation
                   - namespace

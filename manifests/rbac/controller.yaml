@@ -462,7 +462,7 @@ rules:
 # Deleting a pod would also delete a claim that it owns.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
-  verbs: [get]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -136,11 +136,14 @@ class LeftoverStory(GrantStory):
         peer, self.length = self.add_peer(), 30
         self.refused(lambda: peer.patch(server, self.leased({"metadata": {}})), "only agent bot can change")
         self.refused(lambda: peer.patch(self.autoscaler(3), self.autoscaler(4)), "agent bot has leased its size")
+        # Without metrics, the autoscaler keeps its replicas.
+        until("the autoscaler has acted", lambda: self.status(self.autoscaler(3)).get("desiredReplicas") == 3)
+        self.write(lambda: self.agent.patch(self.autoscaler(3), {"spec": {"minReplicas": 1}}))
+        self.refused(lambda: self.agent.delete(self.autoscaler(3)), "would keep the leased replicas")
         self.note = "refused"
 
     def owned_volume(self):
         self.length, pod = 20, self.workload("Pod")
-        pod["spec"]["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
         uid = self.write(lambda: self.agent.create(self.leased(pod)))["metadata"]["uid"]
         owned = {"ownerReferences": [{"apiVersion": "v1", "kind": "Pod", "name": "work", "uid": uid}]}
         spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

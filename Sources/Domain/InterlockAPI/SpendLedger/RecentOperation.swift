@@ -14,6 +14,7 @@ package struct RecentOperation: SchemaObject {
     package var field: String?
     package var lowest: Int?
     package var highest: Int?
+    package var added: Int?
 
     package init() {}
 
@@ -28,5 +29,6 @@ package struct RecentOperation: SchemaObject {
         .optional("field", \.field, "For Scale: the target and its field."),
         .optional("lowest", \.lowest, "For Scale: the lowest replica count before it."),
         .optional("highest", \.highest, "For Scale: the highest replica count before it."),
+        .optional("added", \.added, "For Scale: the replicas that it added, less those that it removed."),
     ]
 }

@@ -15,8 +15,8 @@ extension ClusterSession {
     /// What agents run that a policy may match.
     package func agentWork(matching match: PolicyMatch) async throws -> [AgentWork] {
         // The estimates are marked as such, so a failed read must not stop an emergency.
-        async let running: [RunningCost]? = try? runningCosts()
-        let list: WorkloadList = try await Self.measured(workloadList(), by: running ?? [])
+        async let ledger: SpendLedgerStatus? = try? currentLedger()
+        let list: WorkloadList = try await workloadList()
         var currency: String? = list.leases.lazy.compactMap(\.currency).first
         if currency == nil, !list.entries.isEmpty {
             let books = try await unlessForbidden {
@@ -25,52 +25,43 @@ extension ClusterSession {
             currency = books?.items.first?.string(at: "spec", "currency")
         }
         let labels: [String: [String: String]]? = match.namespaceSelector == nil ? nil : try await namespaceLabels()
-        return await withoutTakeovers(
-            AgentWork.all(in: list, currency: currency).compactMap {
-                $0.matched(by: match, namespaceLabels: labels?[$0.lease.namespace])
-            })
+        let matched: [AgentWork] = AgentWork.all(in: list, currency: currency).compactMap {
+            $0.matched(by: match, namespaceLabels: labels?[$0.lease.namespace])
+        }
+        var found: [AgentWork] = []
+        for (var work, live) in zip(matched, await workloads(of: matched)) where live.map(work.isForeign) != true {
+            work.price(live, by: await ledger)
+            found.append(work)
+        }
+        return found.sorted { $0.lease.hourly ?? .zero > $1.lease.hourly ?? .zero }
     }
 
-    private func withoutTakeovers(_ all: [AgentWork]) async -> [AgentWork] {
+    /// Nil for each that is gone or cannot be read.
+    private func workloads(of all: [AgentWork]) async -> [JSONValue?] {
         let concurrentReads: Int = 16
-        return await withTaskGroup(of: AgentWork?.self) { group in
-            var foreign: Set<AgentWork?> = []
-            for (index, work) in all.enumerated() {
-                if index >= concurrentReads, let read = await group.next() { foreign.insert(read) }
-                group.addTask { [lease = work.lease] in
+        return await withTaskGroup(of: (Int, JSONValue?).self) { group in
+            var found: [JSONValue?] = all.map { _ in .none }
+            for (index, lease) in all.map(\.lease).enumerated() {
+                if index >= concurrentReads, let (place, live) = await group.next() { found[place] = live }
+                group.addTask {
                     // The controller looks for a takeover again, so a failed read must not stop an emergency.
-                    let live: JSONValue? = try? await self.find(
-                        lease.resourceKind, namespace: lease.namespace, name: lease.name)
-                    return live.map(work.isForeign) == true ? work : nil
+                    (index, try? await self.find(lease.resourceKind, namespace: lease.namespace, name: lease.name))
                 }
             }
-            for await read in group { foreign.insert(read) }
-            return all.filter { !foreign.contains($0) }
+            for await (place, live) in group { found[place] = live }
+            return found
         }
     }
 
-    /// Replaces the estimates from the admissions with the rates that `status` shows, where the ledger has one for the workload.
-    private static func measured(_ list: WorkloadList, by running: [RunningCost]) -> WorkloadList {
-        let rates = Dictionary(running.map { ([$0.namespace, $0.workload], $0.hourly) }, uniquingKeysWith: +)
-        var result = WorkloadList(
-            list.entries.map { admitted in
-                var entry: CountedWorkload = admitted
-                entry.hourly = rates[[entry.namespace, "\(entry.kind.rawValue)/\(entry.name)"]] ?? entry.hourly
-                return entry
-            })
-        result.leases = list.leases
-        return result
-    }
-
-    /// From this month's cluster-wide ledger; empty if that is not counting. Even a list of the ledgers' names makes the API server
+    /// This month's cluster-wide ledger; nil if that is not counting. Even a list of the ledgers' names makes the API server
     /// decode all of them, which takes too long for an emergency.
-    private func runningCosts() async throws -> [RunningCost] {
+    private func currentLedger() async throws -> SpendLedgerStatus? {
         let now: Timestamp = .systemNow()
         let name: String = "\(SpendLedger.clusterName)-\(now.description.prefix("2026-11".count))"
         guard let ledger = try await find(SpendLedger.kind, namespace: nil, name: name).map(SpendLedger.init(json:)),
             ledger.spec.policy == nil, let through = ledger.status.through, now - through < .seconds(600)
-        else { return [] }
-        return ledger.status.running
+        else { return nil }
+        return ledger.status
     }
 
     /// Has the controller end workloads during the halt of a policy.

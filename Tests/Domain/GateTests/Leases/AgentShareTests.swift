@@ -110,4 +110,58 @@ struct AgentShareTests {
         world.list.revoke(order(for: work(of: ["one"], in: world)), in: lease.namespace, at: world.now)
         #expect(world.list.leases.filter { $0.isRevoked != true && $0.endsWithTask == nil }.map(\.agent) == ["two"])
     }
+
+    @Test("a scale-down that is never stored leaves the lease of another agent as it was")
+    func lostWrite() throws {
+        var world = try world([("one", 1, 3), ("two", 3, 6)])
+        world.list.leases = work(of: ["two"], in: world).map(\.lease)
+        var request = world.request(WriteWorld.scale(from: 6, to: 4, gpus: 1))
+        let context = world.context
+        request.agent = RequestingAgent(name: "one", riskClass: .autonomous, isEnabled: true)
+        let hold = world.list.admit(request, isApproved: false, jobs: [:], in: context)
+        #expect(world.list.leases.map(\.ending.patch) == [["replicas": 1]])
+        world.list.release(hold, at: world.now)
+        #expect(world.list.leases.map(\.ending.patch) == [["replicas": 3]])
+    }
+
+    @Test("a second spent budget does not use the notice of the first")
+    func secondBudget() throws {
+        let entry = try #require(try world([("one", 1, 3), ("two", 3, 4)]).list.entries.first { $0.endedAt == nil })
+        let scopes: [SpendScope] = ["one", "two"].map { .agent(namespace: entry.namespace, name: $0) }
+        let leases = try [[scopes[0]], scopes].map { WorkloadLease(try #require(entry.part(chargedTo: $0))) }
+        #expect(leases.map { entry.ending(announcedBy: $0, chargedTo: scopes)?.patch["replicas"] } == [2, 1])
+        #expect(entry.ending(announcedBy: leases[0], chargedTo: []) == nil)
+    }
+
+    @Test("a later lease without GPUs ends only what its agent has added", arguments: ["two", nil])
+    func laterLease(other: String?) throws {
+        var world = try WriteWorld("allow: [{actions: [Scale]}]")
+        world.record(world.request(WriteWorld.scale(from: 1, to: 3)))
+        var raise = world.request(WriteWorld.scale(from: 3, to: 6))
+        (raise.requester, raise.agent) = (other, nil)
+        if other != nil { world.record(raise) }
+        let leased = WriteWorld.web(replicas: 6, ["metadata": ["annotations": ["interlock.dev/lease": "1h"]]])
+        world.record(world.request(ObjectWrite(from: WriteWorld.web(replicas: 6), to: leased)))
+        #expect(world.list.leases.map(\.ending.patch) == [["replicas": 4]])
+    }
+
+    @Test("a halt shows the cost of the replicas that it would end, also just after a change of size")
+    func cost() throws {
+        let world = try world([("one", 1, 3), ("two", 3, 6)])
+        func cost(of users: [String], size: Int? = nil, measured gpus: Int = 0) throws -> Money? {
+            var (item, rate, ledger) = (
+                try #require(work(of: users, in: world).first), RunningCost(), SpendLedgerStatus()
+            )
+            (rate.namespace, rate.workload) = (item.lease.namespace, "Deployment.apps/web")
+            (rate.gpus, rate.hourly) = (gpus, Money(Int64(gpus * 2)))
+            (ledger.running, ledger.through) = ([rate], world.now)
+            let container: JSONValue = ["resources": ["limits": ["nvidia.com/gpu": 1]]]
+            item.price(size.map { WriteWorld.web(replicas: $0, container: container) }, by: ledger)
+            return item.lease.hourly
+        }
+        #expect(try [cost(of: []), cost(of: ["one"]), cost(of: ["two"])] == [Money(50), Money(20), Money(30)])
+        #expect(try cost(of: [], size: 6, measured: 3) == Money(50))
+        #expect(try cost(of: [], size: 6, measured: 6) == Money(10))
+        #expect(try cost(of: [], size: 3, measured: 6) == Money(4))
+    }
 }

@@ -109,4 +109,18 @@ struct AgentWorkTests {
         list.forgetEnding(of: lease)
         #expect(AgentWork.all(in: list, currency: nil).map(\.canEnd) == [true])
     }
+
+    @Test(
+        "a workload that a halt has already ended revokes its grant, unless that was approved since",
+        arguments: [10, -10])
+    func revokedGrant(seconds: Int) {
+        var (grant, lease) = (GrantStatus(), WorkloadLease())
+        (grant.terms, grant.until) = (
+            Grant(lasting: .hours(1), gpus: 4, budget: Money(300)), Fixture.now + .seconds(3_600)
+        )
+        (lease.isRevoked, lease.endedAt) = (true, Fixture.now + .seconds(seconds))
+        var meter = GrantMeter(unmeasured: grant)
+        meter.decide(isRevoked: false, by: nil, leases: [lease], at: Fixture.now + .seconds(20))
+        #expect(meter.status.endReason == (seconds > 0 ? .revoked : nil))
+    }
 }

@@ -37,6 +37,8 @@ extension History {
         var pods: Int = 0
         var hourly: Money = .zero
         var total: Money = .zero
+        /// For Scale, where it can be negative. Nil in the ledgers of 0.4.
+        var addedReplicas: Int?
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -101,6 +103,7 @@ extension History.Step {
         both.pods = pods + later.pods
         both.hourly = hourly + later.hourly
         both.total = total + later.total
+        both.addedReplicas = addedReplicas.flatMap { own in later.addedReplicas.map { own + $0 } }
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

@@ -56,6 +56,7 @@ struct History: Sendable {
             rest.pods = max(0, rest.pods - step.pods)
             rest.hourly = max(.zero, rest.hourly - step.hourly)
             rest.total = max(.zero, rest.total - step.total)
+            rest.addedReplicas? -= step.addedReplicas ?? 0
             steps[same] = rest
             if rest.count == 0, rest.total == .zero, rest.pods == 0, rest.hourly == .zero, !rest.isScale {
                 steps.remove(at: same)

@@ -103,6 +103,7 @@ extension RecentOperation: StoredStep {
         field = step.name
         lowest = step.isScale ? step.lowest : nil
         highest = step.isScale ? step.highest : nil
+        added = step.isScale ? step.addedReplicas : nil
         count = step.count
     }
 
@@ -111,6 +112,6 @@ extension RecentOperation: StoredStep {
         History.Step(
             subject: .operation(operation), at: at ?? Timestamp(seconds: 0), requester: requester, agent: agent,
             namespace: namespace, countedKind: kind, name: field, lowest: lowest ?? 0, highest: highest ?? 0,
-            count: count)
+            count: count, addedReplicas: added.map { Int(Int32(clamping: $0)) })
     }
 }

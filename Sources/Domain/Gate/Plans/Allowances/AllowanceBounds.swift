@@ -116,6 +116,7 @@ struct AllowanceBounds {
             record.name = String("\(change.change.kind.rawValue)/\(change.change.target)\(field.path)".prefix(400))
             record.lowest = Self.replicas(field.from)
             record.highest = record.lowest
+            record.addedReplicas = Self.replicas(field.to) - record.lowest
             record.count = index == 0 ? 1 : 0
             return record
         }

@@ -50,10 +50,12 @@ struct OwnChanges {
         }
     }
 
-    /// The fewest replicas from which the requester has scaled the target without approval.
+    /// The replicas without those that the requester has added without approval. What others have added since remains.
     var earlierReplicas: Int? {
-        steps(of: .scale).filter { $0.name == "\(change.kind.rawValue)/\(change.target)/spec/replicas" }.map(\.lowest)
-            .min()
+        let field: String = "\(change.kind.rawValue)/\(change.target)/spec/replicas"
+        guard let own = History(steps: steps(of: .scale).filter { $0.name == field }).sum else { return nil }
+        let present: Int = (change.before?["replicas"]).podCount ?? 0
+        return max(own.lowest, present - (own.addedReplicas ?? present))
     }
 
     private func steps(of action: AllowedAction) -> [History.Step] {

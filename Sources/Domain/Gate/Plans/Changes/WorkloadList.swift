@@ -6,8 +6,8 @@ import KubeCore
 /// is a pure value type. See `docs/contributing/decisions/0023`.
 public struct WorkloadList: Sendable, Hashable {
     public internal(set) var entries: [CountedWorkload]
-    package private(set) var increases: [RecentIncrease] = []
-    package private(set) var operations: [RecentOperation] = []
+    package internal(set) var increases: [RecentIncrease] = []
+    package internal(set) var operations: [RecentOperation] = []
     package var leases: [WorkloadLease] = []
     package private(set) var grants: [GrantPeriod] = []
 
@@ -25,18 +25,6 @@ public struct WorkloadList: Sendable, Hashable {
 
     /// How long the API server can take to store a write after its admission. It gives up after 34 seconds.
     package static let writeTime: Duration = .seconds(45)
-
-    /// What one admission has added to the list.
-    package struct Hold: Sendable {
-        fileprivate var operations: [History.Step] = []
-        fileprivate var increases: [History.Step] = []
-        fileprivate var entries: [(before: CountedWorkload?, held: CountedWorkload)] = []
-
-        package init() {}
-
-        package var isEmpty: Bool { operations.isEmpty && increases.isEmpty && entries.isEmpty }
-        package var addsWorkload: Bool { entries.contains { $0.before == nil } }
-    }
 
     /// What was found out about a counted workload.
     public struct Reading: Sendable {
@@ -148,7 +136,7 @@ public struct WorkloadList: Sendable, Hashable {
                 entry.reservedUntil = entry.reservedUntil ?? other.reservedUntil
             }
             replace(workload.counted, by: entry, at: now)
-            hold.entries.append((workload.counted, entry))
+            hold.entries.append(Hold.Entry(before: workload.counted, held: entry))
         }
         return hold
     }
@@ -172,20 +160,6 @@ public struct WorkloadList: Sendable, Hashable {
             heir.task = entry.task
             heir.from = entry.from
             entries.append(heir.observed)
-        }
-    }
-
-    /// Takes back what the admission of a write added, because the API server did not store the write.
-    package mutating func release(_ hold: Hold, at now: Timestamp) {
-        operations.history.release(hold.operations)
-        increases.history.release(hold.increases)
-        for (before, held) in hold.entries {
-            // An entry that a later write has replaced is that write's.
-            let current = entries.first {
-                $0.endedAt == nil && $0.title == held.title && $0.reservedUntil == held.reservedUntil
-                    && $0.unapproved == held.unapproved && $0.gpus == held.gpus
-            }
-            if let current { replace(current, by: before, at: now.withoutFraction, keepingPayer: false) }
         }
     }
 

@@ -62,6 +62,13 @@ package struct AgentWork: Sendable, Hashable {
             || ![nil, .raised].contains(lease.ending.takeover(of: live))
     }
 
+    /// Sets the cost of what its end would stop. A lease has that from the controller.
+    ///
+    /// - Parameter live: nil if the user may not read the workload, which then counts with its admitted size.
+    package mutating func price(_ live: JSONValue?, by ledger: SpendLedgerStatus?) {
+        if !isLeased { lease.hourly = entry?.hourlyOfEnding(live, ledger) }
+    }
+
     /// What a policy matches of it; nil if that is nothing. A doubt must not end anything.
     package func matched(by match: PolicyMatch, namespaceLabels: [String: String]?) -> AgentWork? {
         func isMatched(_ agent: String?, _ user: String?) -> Bool? {
@@ -105,6 +112,8 @@ package struct AgentWork: Sendable, Hashable {
         guard let part = entry?.part(where: isEnded) else { return nil }
         var work: AgentWork = part == entry ? self : AgentWork(part, currency: lease.currency)
         (work.isPart, work.halted) = (part != entry, shares.filter(isEnded).map(\.agent))
+        // The estimate is that of the whole workload, so only `price` knows the cost of a part.
+        if work.isPart { work.lease.hourly = nil }
         return work
     }
 }

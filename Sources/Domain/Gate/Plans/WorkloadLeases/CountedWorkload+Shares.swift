@@ -9,11 +9,11 @@ import KubeCore
 extension CountedWorkload {
     private static let mostShares: Int = 16
 
-    private var sizeField: String { kind == .job ? "parallelism" : "replicas" }
+    var sizeField: String { kind == .job ? "parallelism" : "replicas" }
 
     private var base: Int { size(in: .object(ending?.patch ?? [:])) ?? 0 }
 
-    private func size(in spec: JSONValue?) -> Int? { spec?[sizeField]?.integerValue.map { Int(Int32(clamping: $0)) } }
+    func size(in spec: JSONValue?) -> Int? { spec?[sizeField]?.integerValue.map { Int(Int32(clamping: $0)) } }
 
     private func addedReplicas(in spec: JSONValue?) -> Int { max(0, (size(in: spec) ?? 1) - base) }
 
@@ -24,7 +24,7 @@ extension CountedWorkload {
     }
 
     /// Whether an end at this size would remove replicas of another agent.
-    func hasShares(above patch: JSONObject, besides agent: String) -> Bool {
+    package func hasShares(above patch: JSONObject, besides agent: String?) -> Bool {
         shares.indices.contains {
             shares[$0].agent != agent && shares[$0].replicas > 0
                 && Array(shares[...$0]).replicas > addedReplicas(in: .object(patch))
@@ -112,7 +112,6 @@ extension CountedWorkload {
         lowering.sizes = ending?.sizes.filter { $0.key == "/" + sizeField } ?? [:]
         (lowering.knownAt, lowering.isDisguised) = (ending?.knownAt, ending?.isDisguised)
         (part.shares, part.ending) = (own, own.replicas > 0 && ending != nil ? lowering : nil)
-        part.hourly = hourly.scaled(by: Int64(own.replicas), over: Int64(max(1, all)))
         return part
     }
 
@@ -122,6 +121,15 @@ extension CountedWorkload {
             scopes.contains { $0.counts(namespace: namespace, agent: name, task: name == agent ? task : nil) }
         }
         return !shares.isEmpty || isCharged(agent) ? part { isCharged($0.agent) } : nil
+    }
+
+    /// The ending for a budget's lease; nil if nothing is left of it. If the shares or the budgets have changed since its notice,
+    /// it keeps only the replicas of its own agent, and the others get their own notice afterward.
+    package func ending(announcedBy lease: WorkloadLease, chargedTo scopes: [SpendScope]) -> WorkloadEnding? {
+        guard let due = part(chargedTo: scopes), WorkloadLease(due).agent == lease.agent else { return nil }
+        let ending: WorkloadEnding? =
+            due.ending?.patch == lease.ending.patch ? due.ending : part { $0.agent == lease.agent }?.ending
+        return ending?.patch == lease.ending.patch ? lease.ending : ending
     }
 }
 
@@ -155,5 +163,5 @@ extension AgentShare {
 }
 
 extension [AgentShare] {
-    fileprivate var replicas: Int { reduce(0) { $0 + Int(Int32(clamping: $1.replicas)) } }
+    var replicas: Int { reduce(0) { $0 + Int(Int32(clamping: $1.replicas)) } }
 }

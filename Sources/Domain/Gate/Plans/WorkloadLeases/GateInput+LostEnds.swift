@@ -6,17 +6,22 @@ import KubeCore
 extension GateInput {
     /// How a change would keep a lease from ending; nil if it would not.
     func lostEnd(through change: TargetChange) -> String? {
-        let running: [WorkloadLease] = context.commitments.leases.filter {
-            $0.endedAt == nil && $0.namespace == request.namespace
-        }
+        let local: [WorkloadLease] = context.commitments.leases.filter { $0.namespace == request.namespace }
+        let running: [WorkloadLease] = local.filter { $0.endedAt == nil }
         if change.kind == .claim { return ownedClaim(change, running) }
         let own: [WorkloadLease] = running.filter { $0.isAbout(change, in: request.namespace) }
         if own.count > 1, own.contains(where: { $0.isRevoked == true && $0.ending.isRaised(by: change) }) {
             return "Interlock is ending the replicas of another agent; wait until they are gone"
         }
         if let conflict = own.lazy.compactMap({ self.intrusion(of: change, into: $0) }).first { return conflict }
+        // An autoscaler takes a moment to remove the replicas of a lease that has just ended.
+        let recent: [WorkloadLease] = local.filter {
+            $0.kind == .horizontalPodAutoscaler && $0.isForeign != true
+                && $0.hasTarget(of: change, in: request.namespace)
+                && $0.endedAt.map { context.now - $0 < WorkloadList.writeTime } == true
+        }
         return addedAutoscaler(change, running)
-            ?? own.lazy.compactMap { self.leftReplicas(of: $0, after: change) }.first
+            ?? (own + recent).lazy.compactMap { self.leftReplicas(of: $0, after: change) }.first
     }
 
     /// A workload has one lease, and only the replicas of GPU workloads are recorded for each agent.
@@ -63,18 +68,22 @@ extension GateInput {
     }
 
     private func leftReplicas(of lease: WorkloadLease, after change: TargetChange) -> String? {
-        guard lease.ending.isCreated != true, let rest = lease.ending.remainder(for: change.before) else { return nil }
+        guard lease.ending.isCreated != true else { return nil }
+        let rest: JSONValue? = lease.ending.remainder(for: change.before)
         guard let target = change.before?.scaleTarget else {
-            return change.isOrphaning
+            return change.isOrphaning && rest != nil
                 ? "deleting it without its pods would keep the leased replicas; remove those first" : nil
         }
         let isDeletedToo: Bool = request.changes.contains {
             $0.operation == .delete && $0.through == nil && WorkloadID($0.kind, $0.target) == target
         }
-        // Only the autoscaler knows how many replicas between its limits the owner needs.
-        guard target != change.after?.scaleTarget, !isDeletedToo, let least = rest["minReplicas"],
-            least != rest["maxReplicas"]
+        guard target != change.after?.scaleTarget, !isDeletedToo,
+            let least = lease.ending.patch["minReplicas"]?.integerValue
         else { return nil }
+        let hasMore: Bool =
+            rest?["minReplicas"] != nil || change.state.status?["desiredReplicas"]?.integerValue ?? 0 > least
+        // Only the autoscaler knows how many replicas between its limits the owner needs.
+        guard hasMore, rest?["maxReplicas"]?.integerValue != least else { return nil }
         return
             "\(target.kind.name) \(target.name) would keep the leased replicas; first lower minReplicas, and wait until they are gone"
     }

@@ -13,7 +13,7 @@ package struct LeaseReading: Sendable {
         package var queued: [JSONValue] = []
         package var disruptionBudgets: [JSONValue] = []
         package var autoscalers: [JSONValue] = []
-        /// Those that a bare pod mounts.
+        /// Only for a bare pod.
         package var claims: [JSONValue] = []
 
         package init() {}

@@ -8,23 +8,23 @@ extension WorkloadList {
     ///
     /// - Returns: the entries that have lost an ending or a share, which they get back if the write is not stored.
     @discardableResult
-    package mutating func admitLeases(_ input: GateInput, names: [String: String]) -> [(
-        before: CountedWorkload?, held: CountedWorkload
-    )] {
-        var released: [(before: CountedWorkload?, held: CountedWorkload)] = []
+    package mutating func admitLeases(_ input: GateInput, names: [String: String]) -> [Hold.Entry] {
+        var released: [Hold.Entry] = []
         leases.admit(input, names: names)
         noteGeneratedNames(names, of: input.request)
         for change in input.request.changes where change.through == nil && change.operation != .delete {
             for index in entries.indices where entries[index].isTarget(of: change, in: input.request) {
                 entries[index].ending?.note(change.after, at: input.context.now)
-                let before: CountedWorkload = entries[index]
+                let (before, earlier): (CountedWorkload, [WorkloadLease]) = (entries[index], leases)
                 entries[index].lowerShare(of: input.request.agent?.name, by: change, beside: &leases)
                 // The agent has taken its replicas back itself, so later ones are somebody else's.
                 if let ending = before.ending, ending.isCreated != true, ending.remainder(for: change.after) == nil {
                     entries[index].dropEnding()
                 }
                 entries[index].handOver(&leases)
-                if entries[index] != before { released.append((before, entries[index])) }
+                guard entries[index] != before else { continue }
+                released.append(
+                    Hold.Entry(before: before, held: entries[index], leases: zip(earlier, leases).filter { $0 != $1 }))
             }
         }
         return released

@@ -35,31 +35,30 @@ extension SpendLedgerReconciler {
     /// room again. `WorkloadLeaseReconciler` ends them.
     func endWorkloads(_ update: LedgerUpdate, of policy: CompiledPolicy, at now: Timestamp) async throws {
         guard policy.endsWorkloads, update.usage != nil else { return }
-        let (exhausted, cluster) = (update.exhaustedByNodes, context.cluster)
+        let (exhausted, cluster) = (update.exhaustedByNodes.map(\.scope), context.cluster)
         try await ledgers.updateWorkloads { list in
-            var due: [WorkloadLease] = list.entries.filter { entry in
-                policy.countsPods(
-                    in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace),
-                    cluster.policySetNow.workloadKinds)
+            var entries: [CountedWorkload] = list.entries.filter { entry in
+                entry.endedAt == nil
+                    && policy.countsPods(
+                        in: entry.namespace, labels: cluster.labels(ofNamespace: entry.namespace),
+                        cluster.policySetNow.workloadKinds)
                     && policy.selects(entry.labels)
-            }.compactMap { $0.part(chargedTo: exhausted.map(\.scope)) }.compactMap {
-                WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now)
             }
             for (index, lease) in list.leases.enumerated() where lease.policy == policy.name && lease.endedAt == nil {
                 guard
-                    let place = due.firstIndex(where: {
-                        $0.namespace == lease.namespace && $0.target == lease.target && $0.agent == lease.agent
-                    })
+                    let place = entries.firstIndex(where: {
+                        $0.namespace == lease.namespace && $0.kind == lease.kind && $0.name == lease.name
+                    }), let ending = entries[place].ending(announcedBy: lease, chargedTo: exhausted)
                 else {
                     list.leases[index] = LeaseReporter(context: context).canceled(
-                        lease,
-                        because: "its budget no longer ends it")
+                        lease, because: "its budget no longer ends it")
                     continue
                 }
-                // The shares of other agents can have changed since the notice.
-                let ending: WorkloadEnding = due.remove(at: place).ending
-                if ending.patch != lease.ending.patch { list.leases[index].ending = ending }
-                list.leases[index].confirmedAt = now
+                entries.remove(at: place)
+                (list.leases[index].ending, list.leases[index].confirmedAt) = (ending, now)
+            }
+            let due: [WorkloadLease] = entries.compactMap { $0.part(chargedTo: exhausted) }.compactMap {
+                WorkloadLease(ending: $0, forBudgetOf: policy.name, at: now)
             }
             list.leases += due.prefix(max(0, WorkloadLease.maximumKept - list.leases.count { $0.endedAt == nil }))
         }

@@ -26,6 +26,7 @@ actor LeaseReader {
     private let listed: Set<String>
     private var kinds: [[String]: Task<ResourceKind?, any Error>] = [:]
     private var queuedKind: Task<ResourceKind?, any Error>?
+    private var allClaims: Task<[JSONValue], any Error>?
     private var lists: [ResourceKind: [String?: Task<[JSONValue], any Error>]] = [:]
 
     /// - Parameter routine: leases that are read only to notice a takeover. Many of one kind share a list.
@@ -61,7 +62,7 @@ actor LeaseReader {
 
     func surroundings(of live: JSONValue, _ lease: WorkloadLease) async throws -> LeaseReading.Surroundings {
         var found = LeaseReading.Surroundings()
-        if lease.kind == .pod { found.claims = try await claims(of: live) }
+        if lease.kind == .pod { found.claims = try await claims() }
         guard ![.pod, .horizontalPodAutoscaler].contains(lease.kind) else { return found }
         // The selector of a job need not cover all pods that it owns.
         let selector: String? = (lease.ending.suspends ? nil : live[path: "spec", "selector", "matchLabels"])?
@@ -96,14 +97,16 @@ actor LeaseReader {
         return found
     }
 
-    private nonisolated func claims(of pod: JSONValue) async throws -> [JSONValue] {
-        var claims: [JSONValue?] = []
-        for volume in pod[path: "spec", "volumes"]?.arrayValue ?? [] {
-            guard let name = volume[path: "persistentVolumeClaim", "claimName"]?.stringValue else { continue }
-            let reference = ResourceReference(kind: .volumeClaim, key: ObjectKey(namespace: namespace, name: name))
-            claims.append(try await context.account(.ending).ifNeeded { try await context.client.get(reference) })
-        }
-        return claims.compactMap(\.self)
+    /// A pod can own claims that it does not mount, as the driver of Spark does.
+    private func claims() async throws -> [JSONValue] {
+        allClaims =
+            allClaims
+            ?? Task { [context, namespace] in
+                try await context.account(.ending).ifNeeded {
+                    try await context.client.list(.volumeClaim, in: namespace, labelled: nil)
+                }
+            }
+        return try await allClaims?.value ?? []
     }
 
     private func kind(_ name: String, in apiVersion: String) async throws -> ResourceKind? {

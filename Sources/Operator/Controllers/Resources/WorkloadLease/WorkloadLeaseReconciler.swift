@@ -294,7 +294,7 @@ struct WorkloadLeaseReconciler: Reconciler {
         else { return nil }
         // Other agents were promised the lease's own end for what they added.
         let isShared: Bool = context.cluster.countedWorkloads.contains {
-            !$0.shares.isEmpty && $0.endedAt == nil && $0.uid == lease.uid
+            $0.uid == lease.uid && $0.endedAt == nil && $0.hasShares(above: lease.ending.patch, besides: lease.agent)
         }
         if isShared, lease.ending.isCreated != true { return nil }
         return LeaseStep.Term(

@@ -48,7 +48,8 @@ extension ClusterCache {
 
     /// The end of a workload depends on its lease, its grant and halts, but not on prices or pools.
     func requireKindsForEnds() throws(NotReady) {
-        if let reason = notReadyReason(among: [ledgers, tasks, policies, namespaces, agents]) {
+        if let reason = notReadyReason(among: [ledgers, tasks, policies, namespaces, agents]) ?? workloadLedger.problem
+        {
             throw NotReady(because: reason)
         }
     }

@@ -243,9 +243,7 @@ final class ClusterCache: Sendable {
 
     /// Names an object that cannot be read, and its invalid field; nil if there is none.
     var unreadableMessage: String? {
-        if workloadLedger.current == nil, case .unreadable(let message) = ledgerCache[SpendLedger.workloadsName] {
-            return "\(message); nothing is admitted until it is fixed"
-        }
+        if let problem = workloadLedger.problem { return "\(problem); nothing is admitted until it is fixed" }
         return unreadable.withLock { $0.min { $0.key < $1.key } }.map {
             "\($0.key) cannot be read (\($0.value)); nothing is admitted until it is fixed"
         }

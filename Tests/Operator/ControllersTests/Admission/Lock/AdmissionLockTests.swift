@@ -280,6 +280,13 @@ struct AdmissionLockTests {
         try await withCluster(FrozenSources(objects: [GPUNodePool.kind: [broken]])) { cluster in
             #expect(cluster.notReadyReason()?.contains("GPUNodePool n/x cannot be read (spec.") == true)
         }
+        let ledger: JSONValue = [
+            "metadata": ["name": "interlock-workloads", "uid": "u"], "status": ["leases": "many"],
+        ]
+        try await withCluster(FrozenSources(objects: [SpendLedger.kind: [ledger]])) { cluster in
+            // Otherwise a grant would seem to have no workloads left.
+            _ = #expect(throws: (any Error).self) { try cluster.requireKindsForEnds() }
+        }
         let policy: JSONValue = ["metadata": ["name": "x", "uid": "u"], "spec": ["halt": "maybe"]]
         try await withCluster(FrozenSources(objects: [GuardPolicy.kind: [policy]])) { cluster in
             #expect(cluster.notReadyReason() == nil)
