@@ -13893,6 +13893,10 @@ spec:
                           description: Pods.
                           type: integer
                           format: int64
+                        oldPodMilliGPUs:
+                          description: 'During a rollout: the GPUs of its largest old pod, in thousandths.'
+                          type: integer
+                          format: int64
                     version:
                       description: Resource version on which the last write was allowed, until the next one is read.
                       type: string

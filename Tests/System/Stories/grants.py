@@ -144,7 +144,14 @@ class GrantStory(EndStory):
         self.refused(update(3), "6 GPUs during a rollout")
         patiently(update(1))
         self.refused(lambda: self.agent.create(self.named("Job", "next")), "would have 5 GPUs")
-        self.revoke(size=2)
+
+        def scale(replicas):
+            return lambda: self.agent.patch(server, {"spec": {"replicas": replicas}}, "/scale")
+
+        self.refused(scale(3), "10 GPUs during a rollout")
+        self.write(scale(3))
+        self.refused(scale(5), "would have 5 GPUs")
+        self.revoke(size=4)
 
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)

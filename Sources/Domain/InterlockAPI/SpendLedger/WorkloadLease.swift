@@ -153,12 +153,15 @@ package struct LeasedSize: SchemaObject {
     package var milliCPUs: Int = 0
     package var memoryMiB: Int = 0
     package var pods: Int = 0
+    package var oldPodMilliGPUs: Int?
 
     package init() {}
 
     package static let fields: [Field<Self>] = [
         .observed("gpus", \.gpus, "GPUs."), .observed("milliCPUs", \.milliCPUs, "Thousandths of CPUs."),
         .observed("memoryMiB", \.memoryMiB, "Memory in MiB."), .observed("pods", \.pods, "Pods."),
+        .optional(
+            "oldPodMilliGPUs", \.oldPodMilliGPUs, "During a rollout: the GPUs of its largest old pod, in thousandths."),
     ]
 }
 

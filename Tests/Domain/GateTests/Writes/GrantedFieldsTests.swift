@@ -89,4 +89,10 @@ struct GrantedFieldsTests {
         }
         #expect(gaps(size).map { $0.isCovered(by: Set(gaps("100Gi").compactMap(\.value))) } == [isCovered])
     }
+
+    @Test("an accepted rollout covers smaller ones", arguments: [5, 6, 10])
+    func rollout(gpus: Int) {
+        let gap = GrantedFields.Gap(value: "\(gpus) GPUs during a rollout", paths: [])
+        #expect(gap.isCovered(by: ["6 GPUs during a rollout"]) == (gpus <= 6))
+    }
 }

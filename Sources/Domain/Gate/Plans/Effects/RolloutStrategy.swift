@@ -53,14 +53,17 @@ extension TargetChange {
             ? (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 : 0
         let isStarted: Bool = strategy.replacesPods && (changesTemplate || !earlier.replacesPods)
         guard isStarted || replicas + strategy.surge > present + earlier.surge, updated < existing else { return 0 }
-        // Old pods that no node has taken hold nothing beside the new ones.
-        if case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }),
-            pods.allSatisfy({ PodView($0).spec["nodeName"] == nil })
-        {
-            return 0
-        }
+        if hasOnlyUnscheduledPods { return 0 }
         let counted: Int = max(new, mostReplicas ?? 0) + max(0, existing - max(old, mostReplicas ?? 0))
         return max(0, replicas + min(strategy.surge, max(replicas, existing)) - counted)
+    }
+
+    /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.
+    var hasOnlyUnscheduledPods: Bool {
+        guard case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) else {
+            return false
+        }
+        return pods.allSatisfy { PodView($0).spec["nodeName"] == nil }
     }
 
     var changesTemplate: Bool { operation != .delete && before?["template"] != after?["template"] }

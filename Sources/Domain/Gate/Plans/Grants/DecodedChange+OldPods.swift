@@ -4,35 +4,54 @@ import KubeCore
 
 /// A spec does not show the pods of earlier specs, which take room in a grant for as long as they run.
 extension DecodedChange {
-    /// Whether pods that the new spec does not describe can keep running: the Jobs of a CronJob, or those that a rollout has not
-    /// replaced. For a deletion or a scale-down, Kubernetes stops the pods without waiting for anything.
-    var keepsOldPods: Bool {
-        guard let status = change.state.status, change.before != nil else { return false }
-        if change.kind == .cronJob { return change.runningJobs > 0 }
-        guard let existing = status["replicas"].podCount, existing > 0, change.after?["replicas"] != 0 else {
-            return false
-        }
-        let isUnseen: Bool = status["observedGeneration"]?.integerValue != nil && !change.state.isStatusCurrent
-        return change.changesTemplate || isUnseen || status["updatedReplicas"].podCount ?? 0 < existing
+    /// The most room that the workload can take until its old pods are gone: the Jobs of a CronJob, or those that a rollout has
+    /// not replaced. For a deletion or a scale-down, Kubernetes stops the pods without waiting for anything.
+    ///
+    /// - Parameters:
+    ///   - size: that of the new spec.
+    ///   - earlier: the room that its lease has.
+    func peak(at size: LeasedSize, after earlier: LeasedSize?) -> LeasedSize {
+        guard let earlier, change.before != nil else { return size }
+        if change.kind == .cronJob { return change.runningJobs > 0 ? size.combined(with: earlier, by: max) : size }
+        guard size.pods > 0, isRollingOut(after: earlier) else { return size }
+        let (pods, new) = (min(size.pods, 1 << 20), size.podMilliGPUs)
+        let old: Int = min(earlier.oldPodMilliGPUs ?? earlier.podMilliGPUs, 1 << 30)
+        let strategy = RolloutStrategy(of: change.kind, change.after, replicas: pods)
+        if strategy.replacesPods, change.after?[path: "strategy", "type"] == "Recreate" { return size }
+        // A Deployment also scales its old ReplicaSets up, and Argo Rollouts can run both revisions in full.
+        let keepsOldCount: Bool = change.kind == .statefulSet && strategy.partition == 0
+        let oldPods: Int = keepsOldCount ? min(pods, earlier.pods) : pods
+        let surge: Int = change.kind.name == "Rollout" ? pods : min(strategy.surge, pods)
+        var peak: LeasedSize = size
+        peak.gpus = (oldPods * max(old, new) + (pods - oldPods) * new + surge * min(old, new) + 999) / 1_000
+        // The pods of this spec are old ones for the next.
+        peak.oldPodMilliGPUs = max(old, new)
+        return peak
     }
 
-    /// The most GPUs at any time of the rollout that it starts.
-    ///
-    /// - Parameter size: that of the new spec.
-    func peakGPUs(at size: LeasedSize) -> Int {
-        guard case let surge = change.surgePods, surge > 0, size.pods > 0, let before = workload?.most.before.gpus
-        else {
-            return size.gpus
+    private func isRollingOut(after earlier: LeasedSize) -> Bool {
+        guard change.after?["replicas"] != nil, earlier.gpus > 0, !change.hasOnlyUnscheduledPods else { return false }
+        if change.changesTemplate { return true }
+        let status: JSONValue? = change.state.status
+        if status?["observedGeneration"]?.integerValue != nil, !change.state.isStatusCurrent {
+            return earlier.oldPodMilliGPUs != nil
         }
-        return min(before + size.gpus, max(before, size.gpus) + (size.gpus * surge + size.pods - 1) / size.pods)
+        return (status?["updatedReplicas"]).podCount ?? 0 < (status?["replicas"]).podCount ?? 0
     }
+}
+
+extension LeasedSize {
+    fileprivate var podMilliGPUs: Int { min(gpus, 1 << 20) * 1_000 / max(1, pods) }
 }
 
 extension GateInput {
     /// The room that a workload takes now; nil if that has no limit.
     ///
-    /// - Parameter earlier: the size that its lease has.
+    /// - Parameter earlier: the room that its lease has.
     package func leasedSize(after earlier: LeasedSize?) -> LeasedSize? {
-        changes.first?.keepsOldPods == true ? leasedSize?.combined(with: earlier, by: max) : leasedSize
+        guard let size = leasedSize, var peak = changes.first?.peak(at: size, after: earlier) else { return nil }
+        // Its admission knew more about the old pods.
+        if let earlier, earlier.oldPodMilliGPUs != nil { peak.gpus = max(size.gpus, min(peak.gpus, earlier.gpus)) }
+        return peak
     }
 }

@@ -75,15 +75,14 @@ struct GrantReview {
 
     /// The extra pods of a rollout are usually gone within minutes, so a person can accept them beyond the grant's GPUs.
     private var surge: GrantedFields.Gap? {
-        guard change.surgePods > 0, var size = LeasedSize(of: decoded, context.policies.workloadKinds) else {
-            return nil
-        }
-        size.gpus = decoded.peakGPUs(at: size)
+        guard change.before?["replicas"] != nil, decoded.differences.contains(where: { $0.path.hasPrefix("/spec/") }),
+            let size = LeasedSize(of: decoded, context.policies.workloadKinds)
+        else { return nil }
         var room = GrantRoom(of: grant.status, in: namespace, context.commitments.leases, context)
-        guard room.take(size, for: decoded).contains(where: { $0.resource == "GPUs" }) else { return nil }
+        let limit: Int = max(room.used.gpus, terms.gpus)
+        guard room.take(size, for: decoded).isEmpty, room.used.gpus > limit else { return nil }
         return GrantedFields.Gap(
-            value: "\(room.used.gpus) GPUs during a rollout (which maxSurge 0 avoids)",
-            paths: [decoded.differences.first?.path ?? "/spec"])
+            value: "\(room.used.gpus) GPUs during a rollout", paths: [decoded.differences.first?.path ?? "/spec"])
     }
 
     /// Many nodes or a long grace period can cost more after the end than the approvers of the grant have read.

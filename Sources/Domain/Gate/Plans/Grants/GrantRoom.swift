@@ -40,15 +40,19 @@ struct GrantRoom {
     /// - Returns: the ceilings that the workload exceeds with its new size.
     mutating func take(_ size: LeasedSize, for change: DecodedChange) -> [Excess] {
         guard !change.waitsInQueue else { return excess(of: size, over: LeasedSize()) }
-        let own: LeasedSize? = started.first { isReplaced(leases[$0], by: change.change) }.flatMap { leases[$0].size }
-        let size: LeasedSize = change.keepsOldPods ? size.combined(with: own, by: max) : size
-        let before: LeasedSize = used
+        var before: LeasedSize = used
         if change.change.operation == .run, change.change.direct == nil {
             add(job: size, of: nil)
-        } else {
-            used = used.combined(with: own, by: -).combined(with: size, by: +)
+            return excess(of: used, over: before)
         }
-        return excess(of: used, over: before)
+        let own: LeasedSize? = started.first { isReplaced(leases[$0], by: change.change) }.flatMap { leases[$0].size }
+        let others: LeasedSize = used.combined(with: own, by: -)
+        used = others.combined(with: change.peak(at: size, after: own), by: +)
+        let passing: [Excess] = excess(of: used, over: before)
+        // A person can accept a rollout beyond the ceiling, which must not become room for a larger spec.
+        if own?.oldPodMilliGPUs != nil { before.gpus = others.gpus + (change.workload?.most.before.gpus ?? 0) }
+        let lasting: [Excess] = excess(of: others.combined(with: size, by: +), over: before)
+        return lasting.isEmpty && change.change.through != nil ? passing : lasting
     }
 
     /// Of two attempts to create one name, as after a timeout, only one can succeed.

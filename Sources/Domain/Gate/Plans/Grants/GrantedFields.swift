@@ -25,14 +25,21 @@ package struct GrantedFields {
             if accepted.contains(value) || accepted.contains(value.replacing(GrantedFields.readOnly, with: "")) {
                 return true
             }
-            guard let size = Self.volumeSize(in: value) else { return false }
-            return accepted.compactMap(Self.volumeSize).contains { $0 >= size }
+            return Self.ceilings.contains { ceiling in
+                guard let amount = Self.amount(in: value, ceiling) else { return false }
+                return accepted.compactMap { Self.amount(in: $0, ceiling) }.contains { $0 >= amount }
+            }
         }
 
-        /// Nil for any other value. A size that cannot be read covers only itself.
-        private static func volumeSize(in value: String) -> Quantity? {
-            let field: String = "PersistentVolumeClaim resources.requests.storage="
-            return value.hasPrefix(field) ? try? Quantity(parsing: String(value.dropFirst(field.count))) : nil
+        /// The words around the amounts that also cover smaller ones.
+        private static let ceilings: [(before: String, after: String)] = [
+            ("PersistentVolumeClaim resources.requests.storage=", ""), ("", " GPUs during a rollout"),
+        ]
+
+        /// Nil for any other value. An amount that cannot be read covers only itself.
+        private static func amount(in value: String, _ words: (before: String, after: String)) -> Quantity? {
+            guard value.hasPrefix(words.before), value.hasSuffix(words.after) else { return nil }
+            return try? Quantity(parsing: String(value.dropFirst(words.before.count).dropLast(words.after.count)))
         }
     }
 

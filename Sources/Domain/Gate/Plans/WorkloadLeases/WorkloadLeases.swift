@@ -127,9 +127,10 @@ extension WorkloadLease {
 
     /// The write may be lost, so only a reading of the workload lowers its size.
     fileprivate mutating func grow(to change: DecodedChange, _ input: GateInput) {
-        if var new = LeasedSize(of: change, input.context.policies.workloadKinds) {
-            new.gpus = change.peakGPUs(at: new)
-            size = new.combined(with: size, by: max)
+        if let spec = LeasedSize(of: change, input.context.policies.workloadKinds) {
+            var peak: LeasedSize = change.peak(at: spec, after: size).combined(with: size, by: max)
+            peak.oldPodMilliGPUs = peak.oldPodMilliGPUs ?? size?.oldPodMilliGPUs
+            size = peak
         }
         if let workload = change.workload, workload.mayGrow { nodes = workload.most.after.leasedNodes }
     }
