@@ -80,12 +80,12 @@ extension FullObjects {
           - {requester: r, agent: a, namespace: ns, kind: Deployment.apps, name: w, at: "2026-11-21T10:08:59Z", hourly: "20", total: "5", pods: 1,
              hourlyBefore: "60", minHourlyBefore: "20"}
           operations:
-          - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3}
+          - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3, added: -1}
           teams: {ns: search}
           leases:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, uid: u, agent: a, user: bot, task: t, endsWithTask: true,
              earlierUIDs: [e], grant: g, nodes: {selection: s, hourly: "1", nodeHourly: "8", overrun: "2"}, writer: t, queued: true, held: true, policy: p, ending: {patch: {replicas: 2}, created: true, marks: [m], new: true, sizes: {/replicas: 3}, knownAt: "2026-11-21T10:08:59Z", resumedAt: "2026-11-21T10:08:59Z", disguised: true}, duration: 4h, lastingShare: 400,
-             size: {gpus: 1, milliCPUs: 2, memoryMiB: 3, pods: 4}, version: "7", pendingUntil: "2026-11-21T10:08:59Z", from: "2026-11-21T10:08:59Z",
+             size: {gpus: 1, milliCPUs: 2, memoryMiB: 3, pods: 4, oldPodMilliGPUs: 500}, version: "7", pendingUntil: "2026-11-21T10:08:59Z", from: "2026-11-21T10:08:59Z",
              until: "2026-11-21T10:08:59Z", confirmedAt: "2026-11-21T10:08:59Z", noticeAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:08:59Z",
              postponedUntil: "2026-11-21T10:08:59Z", dueAt: "2026-11-21T10:08:59Z", stoppedAt: "2026-11-21T10:08:59Z", overdueAt: "2026-11-21T10:08:59Z",
              cause: c, revoked: true, stops: 1, resumed: true, hourly: "5", currency: USD, graceSeconds: 30, formerOwner: o, foreign: true, message: m}
