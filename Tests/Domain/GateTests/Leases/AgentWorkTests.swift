@@ -123,4 +123,31 @@ struct AgentWorkTests {
         meter.decide(isRevoked: false, by: nil, leases: [lease], at: Fixture.now + .seconds(20))
         #expect(meter.status.endReason == (seconds > 0 ? .revoked : nil))
     }
+
+    @Test("an agent cannot make a leased pod the owner of a volume", arguments: ["leased", "other"])
+    func ownedVolume(owner: String) throws {
+        let world = try WriteWorld()
+        var (lease, commitments) = (WorkloadLease(), world.context.commitments)
+        let reference: JSONValue = ["apiVersion": "v1", "kind": "Pod", "name": "train", "uid": owner.json]
+        let claim = WriteWorld.object("PersistentVolumeClaim", ["spec": ["accessModes": ["ReadWriteOnce"]]])
+        let request = world.request(
+            ObjectWrite(from: claim, to: claim.merging(patch: ["metadata": ["ownerReferences": [reference]]])))
+        (lease.namespace, lease.kind, lease.uid) = (request.namespace, .pod, "leased")
+        commitments.leases = [lease]
+        let reason = GateInput(request, in: world.context.with(commitments)).lostEnd(through: request.changes[0])
+        #expect((reason?.contains("would delete this volume") == true) == (owner == "leased"))
+    }
+
+    @Test("the takeover of a workload whose pods do not run yet names its admitted cost")
+    func estimatedTakeover() throws {
+        var world = try WriteWorld()
+        let web = WriteWorld.web(replicas: 2, container: ["resources": ["limits": ["nvidia.com/gpu": 1]]])
+        world.record(world.request(ObjectWrite(from: nil, to: web)))
+        let lease = WorkloadLease(try #require(world.list.entries.first))
+        var reading = LeaseReading(
+            live: web.merging(patch: ["metadata": ["annotations": ["interlock.dev/keep": "true"]]]))
+        reading.costs = LeaseCosts(of: [lease], in: lease.namespace, Snapshot(world.context))
+        let kept = LeaseStep(lease, reading, term: nil, at: world.now).lease
+        #expect(kept.isForeign == true && kept.hourly == Money(20))
+    }
 }

@@ -118,4 +118,26 @@ struct DisturbedEndTests {
             }
         }
     }
+
+    @Test("a bare pod that a person keeps just before its deletion stays")
+    func keptAtLast() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let access = FaultyAccess(leases.cluster.controller.access) { moment, call in
+                guard moment == .before, case .delete(let pod) = call, call.key.name == "one" else { return }
+                let kept: JSONValue = ["metadata": ["annotations": .object([InterlockKey.keep: "true"])]]
+                _ = try await leases.cluster.access.merge(pod, kept, into: .object)
+            }
+            try await WriteStage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy(WriteStage.asksAlways)
+                try await stage.grant(Grant(lasting: .hours(1), gpus: 4, budget: Money(300)))
+                try #require(try await stage.create(WriteStage.work(.pod, "one"), .pod).refusal == nil)
+                try await stage.pass(minutes: 65)
+                try await Self.reconcile(stage, until: "the takeover") {
+                    stage.controller.cluster.workloadLeases.contains { $0.name == "one" && $0.isForeign == true }
+                }
+                #expect(try await stage.cluster.access.get(stage.reference("one", .pod)) != nil)
+            }
+        }
+    }
 }
