@@ -156,7 +156,7 @@ package struct FindingSentence: Sendable {
         case .leaseWouldNotEnd(let target, let cause): "this change of \(target) conflicts with a lease: \(cause)"
         case .leaseNotPossible(let target, let cause): "\(target) cannot have a lease: \(cause)"
         case .grantCeilingExceeded(let grant, let resource, let found, let limit):
-            "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); wait until some have finished, or delete some"
+            "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); let some finish or delete some, and wait until their pods are gone"
         case .grantSpent(let grant, let limit, let currency, let until):
             "the \(limit.text) \(currency) of grant \(grant) are spent, so you can start no more GPUs until \(until); request a new grant"
         case .outsideOfGrant(let grant, let until):

@@ -153,6 +153,41 @@ class GrantStory(EndStory):
         self.refused(scale(5), "would have 5 GPUs")
         self.revoke(size=4)
 
+    def slow_stop(self):
+        self.begin(gpus=4)
+        quick, slow, last = (self.named("Job", name, gpus=4) for name in ("quick", "slow", "last"))
+        slow["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
+        self.size = 1
+        for job in quick, slow:
+            self.passes(job)
+            until("the Job runs", lambda job=job: self.status(job).get("ready"))
+            self.expect_running()
+            patiently(lambda job=job: self.agent.delete(job))
+        self.refused(lambda: self.agent.create(last), "would have 8 GPUs")
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("slow"))
+        self.person.delete(pod, gracePeriodSeconds=1)
+        until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 0)
+        self.passes(last)
+        self.revoke(size=1)
+
+    def scratch(self):
+        """No provisioner runs, so the pods stay Pending."""
+        self.begin(gpus=4)
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        first, second = (self.named("Job", name) for name in ("first", "second"))
+        for job in first, second:
+            volume = {"name": "scratch", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}
+            job["spec"]["template"]["spec"]["volumes"] = [volume]
+        self.refused(lambda: self.agent.create(first), "(resources.requests.storage=1Gi), which its end deletes")
+        self.write(lambda: self.agent.create(first))
+        self.passes(second)
+        ranks = self.named("StatefulSet", "ranks")
+        ranks["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": spec}]
+        self.refused(lambda: self.agent.create(ranks), "ranks (metadata.name=data resources.requests.storage=1Gi)")
+        until("the grant is revoked", self.revoked_at, every=2)
+        until("both Jobs have stopped", lambda: all(self.admin.get(job)["spec"]["suspend"] for job in (first, second)))
+        self.note = "one acceptance covered both Jobs"
+
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)
         self.begin(gpus=2)

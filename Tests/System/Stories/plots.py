@@ -56,7 +56,7 @@ NAMED = {
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),
     **{name: Plot("leftover", name) for name in ("shared-task", "shared-lease", "two-agents")},
-    **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout")},
+    **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout", "slow-stop", "scratch")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -134,6 +134,7 @@ struct PodWorld {
     ) {
         var pod = PodRecord(uid: name, owner: owner, template: PodTemplate(pod: spec))
         (pod.node, pod.from, pod.until) = (node, node.map { _ in from ?? now }, until)
+        pod.waitsSince = node == nil ? now : nil
         workloads.set(pod, for: ObjectKey(namespace: "shop", name: name), at: now)
     }
 

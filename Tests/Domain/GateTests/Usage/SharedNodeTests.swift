@@ -90,7 +90,7 @@ struct SharedNodeTests {
     }
 
     enum Launch: CaseIterable {
-        case deletedDuringBoot, neverScheduled, usedByAnother, otherFleet, foreignJob
+        case deletedDuringBoot, neverScheduled, usedByAnother, otherFleet, foreignJob, withoutGPU, foundOldNode, restart
     }
 
     @Test("a grant assumes the cost of a node that its pod launched and never ran on", arguments: Launch.allCases)
@@ -106,16 +106,33 @@ struct SharedNodeTests {
             }
         }
         let pod = PodWorld.pod(gpus: 1, launch == .otherFleet ? ["nodeSelector": ["fleet": "shop"]] : Self.fleet)
-        world.run("one", pod, on: nil, owner: WorkloadID(.job, launch == .foreignJob ? "other" : "train"))
-        if launch != .neverScheduled { world.delete(pod: "one") }
+        let job = WorkloadID(.job, launch == .foreignJob ? "other" : "train")
+        if launch == .withoutGPU {
+            var record = PodRecord(uid: "one", owner: job, template: PodTemplate(pod: Self.withoutGPU))
+            record.waitsSince = world.now
+            _ = world.workloads.set(
+                withoutDevices: record, for: ObjectKey(namespace: "shop", name: "one"), at: world.now, lastSeen: nil)
+        } else {
+            world.run("one", pod, on: nil, owner: job)
+        }
+        if launch == .foundOldNode {
+            world.addNode("old", "big", gpus: 4, createdAt: world.now + .seconds(-600))
+            world.run("one", pod, on: "old", owner: job)
+        } else if launch != .neverScheduled {
+            world.delete(pod: "one")
+        }
         pass(minutes: 3)
         world.addNode(
             "auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: world.now)
         if launch == .usedByAnother { world.run("two", pod, on: "auto") }
         pass(minutes: 5)
+        if launch == .restart {
+            world.restart()
+            world.workloads.podsWatchedSince = world.now
+        }
         world.workloads.set(nil, named: "auto", at: world.now)
         pass(minutes: 3)
-        #expect(grant.assumed == Money([.deletedDuringBoot, .neverScheduled].contains(launch) ? 4 : 0))
+        #expect(grant.assumed == Money([.usedByAnother, .otherFleet, .foreignJob].contains(launch) ? 0 : 4))
         #expect(grant.spent == .zero)
     }
 

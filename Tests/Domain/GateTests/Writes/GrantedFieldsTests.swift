@@ -46,6 +46,10 @@ struct GrantedFieldsTests {
                 "spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data, readOnly: true}}]}",
                 "spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}"
             ),
+            (
+                "spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: fast}}}}]}",
+                "spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: {storageClassName: fast, dataSource: {name: db}}}}}]}"
+            ),
             ("spec: {priorityClassName: low}", "spec: {priorityClassName: high}"),
             (
                 "spec: {tolerations: [{key: CriticalAddonsOnly, operator: Exists}]}",

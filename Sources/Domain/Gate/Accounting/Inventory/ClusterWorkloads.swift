@@ -55,7 +55,7 @@ package struct ClusterWorkloads: Sendable {
 
     /// The pods, workloads or autoscalers of a kind.
     package func keys(of kind: TargetKind) -> Set<ObjectKey> {
-        var keys: Set<ObjectKey> = kind == .pod ? Set(unpriced.nodes.keys) : []
+        var keys: Set<ObjectKey> = kind == .pod ? Set(unpriced.nodes.keys).union(unused.pending.keys) : []
         for (namespace, workloads) in namespaces {
             let ids: [WorkloadID] = Array(workloads.objects.keys) + workloads.scalers.keys
             let names: [String] =
@@ -86,6 +86,7 @@ package struct ClusterWorkloads: Sendable {
     @discardableResult
     package mutating func set(_ pod: PodRecord, for key: ObjectKey, at now: Timestamp) -> Bool {
         hasQueuedWork = hasQueuedWork || pod.queue != nil
+        noteWaiting(pod, for: key, at: now)
         let old: PodRecord? = namespaces[key.namespace]?.pods[key.name]
         guard update(key.namespace, { $0.set(pod, named: key.name, at: now) }) else { return false }
         noteKinds(from: pod.owner, in: key.namespace)
@@ -94,9 +95,9 @@ package struct ClusterWorkloads: Sendable {
         return true
     }
 
-    /// For a bound pod without devices, which counts only on an autoscaled accelerator node.
+    /// For a pod without devices, which counts only on an autoscaled accelerator node.
     ///
-    /// - Parameter pod: nil if it keeps no node.
+    /// - Parameter pod: nil if it neither keeps a node nor waits for one.
     package mutating func set(
         withoutDevices pod: PodRecord?, for key: ObjectKey, at now: Timestamp, lastSeen: Timestamp?
     ) -> Bool {
@@ -104,7 +105,32 @@ package struct ClusterWorkloads: Sendable {
         // It can have replaced a pod with devices while no watch was running.
         let hasChanged: Bool = hasPod(key) && delete(pod: key, at: now, lastSeen: lastSeen)
         unpriced.set(pod, for: key)
+        // A pod that has found a node without accelerators has launched none with them.
+        if pod?.waitsSince == nil, unused.pending[key] != nil { unused.pending[key] = nil }
+        noteWaiting(pod, for: key, at: now)
         return hasChanged
+    }
+
+    /// - Parameter pod: nil if it was deleted.
+    private mutating func noteWaiting(_ pod: PodRecord?, for key: ObjectKey, at now: Timestamp) {
+        func chain(ownedBy owner: WorkloadID?) -> [WorkloadID] {
+            (namespaces[key.namespace] ?? NamespaceWorkloads()).chain(from: WorkloadID(.pod, key.name), ownedBy: owner)
+            { _ in false }
+        }
+        if let pod, let from = pod.waitsSince {
+            guard unused.pending[key]?.from != from else { return }
+            unused.pending[key] = UnusedNodes.Waiter(
+                namespace: key.namespace, chain: chain(ownedBy: pod.owner), template: pod.template, from: from)
+        } else if var waiter = unused.pending[key] {
+            unused.pending[key] = nil
+            // A pod on a newer node has got the one that it launched.
+            if let node = pod?.node, nodes[node]?.node.createdAt ?? now >= waiter.from { return }
+            // Its owners can be read after it, and be deleted before it.
+            let later: [WorkloadID] = chain(ownedBy: waiter.chain.dropFirst().first)
+            (waiter.chain, waiter.until) = (later.count > waiter.chain.count ? later : waiter.chain, now)
+            unused.add(waiter)
+            current = nil
+        }
     }
 
     private mutating func noteTenant(_ pod: PodRecord?, in namespace: String, endedAt: Timestamp? = nil) {
@@ -120,9 +146,7 @@ package struct ClusterWorkloads: Sendable {
     @discardableResult
     package mutating func delete(pod key: ObjectKey, at now: Timestamp, lastSeen: Timestamp? = nil) -> Bool {
         unpriced.set(nil, for: key)
-        if let waiter = namespaces[key.namespace]?.waiter(named: key.name, in: key.namespace, at: now) {
-            unused.add(waiter)
-        }
+        noteWaiting(nil, for: key, at: now)
         noteTenant(namespaces[key.namespace]?.pods[key.name], in: key.namespace, endedAt: now)
         return update(key.namespace) { workloads in
             workloads.delete(pod: key.name, at: now, lastSeen: lastSeen)
@@ -170,13 +194,7 @@ package struct ClusterWorkloads: Sendable {
 
     private mutating func noteUse(of known: KnownNode, at now: Timestamp) {
         let name: String = known.node.name
-        guard known.deletedAt == nil else {
-            guard unused.present[name] != nil else { return }
-            let pending: [UnusedNodes.Waiter] = namespaces.flatMap { namespace, workloads in
-                workloads.pods.keys.compactMap { workloads.waiter(named: $0, in: namespace, at: now) }
-            }
-            return unused.remove(known, beside: pending)
-        }
+        guard known.deletedAt == nil else { return unused.remove(known) }
         // An older node may have had pods that were never seen, or are forgotten.
         let isNew: Bool =
             known.node.createdAt.map { created in

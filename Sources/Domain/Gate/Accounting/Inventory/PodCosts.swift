@@ -19,6 +19,8 @@ struct PodCosts: Sendable {
         var until: Timestamp?
         /// When an owner stops them at the latest.
         var deadline: Timestamp?
+        /// The grace period of terminating pods.
+        var stopsWithin: Int32?
         var part: Part = .gpus
         var isAssumed: Bool = false
         /// Which price to add, if an upper bound or nothing is charged.
@@ -99,7 +101,7 @@ private struct Meter {
         }
         let whole = PodCosts.Run(
             owner: lineage.top, labels: lineage.labels ?? pod.labels, from: max(bound, start), until: pod.until,
-            deadline: lineage.deadline)
+            deadline: lineage.deadline, stopsWithin: includesPools ? pod.stopsWithin : nil)
         var edges: [Timestamp] = []
         if periods.count > 1 || !lineage.payers.isEmpty || pod.lastSeen != nil {
             let times = periods.map(\.from) + (lineage.payers.flatMap { [$0.from, $0.endedAt] } + [pod.lastSeen])

@@ -6,17 +6,19 @@ import KubeCore
 /// No autoscaler records its reason, so their cost is only assumed. A node is charged when it has left, because until then
 /// a pod can still arrive and pay for its start.
 struct UnusedNodes: Sendable {
-    /// A pod that has waited for a node without getting one.
+    /// A pod for which the scheduler has found no node.
     struct Waiter: Sendable {
         let namespace: String
         /// The pod, followed by its owners.
-        let chain: [WorkloadID]
+        var chain: [WorkloadID]
         let template: PodTemplate
-        let until: Timestamp
+        var from: Timestamp
+        var until: Timestamp?
 
         fileprivate func mayHaveLaunched(_ node: ClusterNode) -> Bool {
             let selection: NodeSelection = template.set.placement.selection
-            return node.createdAt.map { $0 <= until + NodeTenants.launchTime } == true && !selection.isTooLarge
+            return node.createdAt.map { from <= $0 && $0 <= (until ?? $0) + NodeTenants.launchTime } == true
+                && !selection.isTooLarge
                 && selection.tolerates(node.taints, requesting: Set(template.set.devices.resources.keys))
                 && selection.terms.contains { $0.allSatisfy { $0.allows(node.labels[$0.key]) } }
         }
@@ -27,26 +29,30 @@ struct UnusedNodes: Sendable {
     /// Those that still exist.
     var present: [String: KnownNode] = [:]
     private var gone: [(node: KnownNode, cause: Waiter)] = []
-    /// Deleted pods, the latest last.
+    /// Pods that were deleted or found room on an older node, the latest last.
     private var waiters: [Waiter] = []
+    /// Those that still wait, as they do if their node never becomes usable.
+    var pending: [ObjectKey: Waiter] = [:]
 
     mutating func add(_ waiter: Waiter) {
-        waiters.removeAll {
+        var merged: Waiter = waiter
+        let same: Int? = waiters.firstIndex {
             $0.template === waiter.template && $0.namespace == waiter.namespace && $0.chain.last == waiter.chain.last
         }
-        waiters = waiters.suffix(Self.mostWaiters - 1) + [waiter]
+        if let same { merged.from = min(waiter.from, waiters.remove(at: same).from) }
+        waiters = waiters.suffix(Self.mostWaiters - 1) + [merged]
     }
 
-    /// - Parameter pending: the pods that still wait, as they do if the node never became usable.
-    mutating func remove(_ node: KnownNode, beside pending: [Waiter]) {
-        present[node.node.name] = nil
-        if let cause = (pending + waiters).last(where: { $0.mayHaveLaunched(node.node) }) { gone.append((node, cause)) }
+    mutating func remove(_ node: KnownNode) {
+        guard present.removeValue(forKey: node.node.name) != nil else { return }
+        let all: [Waiter] = pending.values.sorted { $0.from < $1.from } + waiters
+        if let cause = all.last(where: { $0.mayHaveLaunched(node.node) }) { gone.append((node, cause)) }
     }
 
     mutating func forget(endedBefore time: Timestamp) {
         gone.removeAll { $0.node.deletedAt ?? time <= time }
         let oldest: Timestamp = present.values.compactMap(\.node.createdAt).reduce(time, min)
-        waiters.removeAll { $0.until + NodeTenants.launchTime < oldest }
+        waiters.removeAll { ($0.until ?? time) + NodeTenants.launchTime < oldest }
     }
 
     /// What each node costs in all that the pods of a namespace have launched in vain. `leftAt` is nil while it exists.
@@ -65,15 +71,5 @@ struct UnusedNodes: Sendable {
             let seconds: Int64 = min(end, created + NodeTenants.launchTime + emptyTime).second - created.second
             return (cause.chain, known.deletedAt, hourly.scaled(by: max(0, seconds), over: 3_600))
         }
-    }
-}
-
-extension NamespaceWorkloads {
-    /// Nil unless the pod waits for a node.
-    func waiter(named name: String, in namespace: String, at now: Timestamp) -> UnusedNodes.Waiter? {
-        guard let pod = pods[name], pod.node == nil, pod.queue == nil else { return nil }
-        return UnusedNodes.Waiter(
-            namespace: namespace, chain: chain(from: WorkloadID(.pod, name), ownedBy: pod.owner) { _ in false },
-            template: pod.template, until: pod.until ?? now)
     }
 }

@@ -66,6 +66,10 @@ package struct PodRecord: Sendable, Equatable {
     package var from: Timestamp?
     /// When it finished or was deleted.
     package var until: Timestamp?
+    /// Since when the scheduler finds no node for it.
+    package var waitsSince: Timestamp?
+    /// The grace period with which it is being deleted.
+    package var stopsWithin: Int32?
     /// For a pod that disappeared while pods were not watched: when it was last seen.
     var lastSeen: Timestamp?
 
@@ -78,6 +82,7 @@ package struct PodRecord: Sendable, Equatable {
     package static func == (left: PodRecord, right: PodRecord) -> Bool {
         left.uid == right.uid && left.owner == right.owner && left.labels == right.labels && left.queue == right.queue
             && left.node == right.node && left.from == right.from && left.until == right.until
+            && left.stopsWithin == right.stopsWithin
             && (left.template === right.template || left.template.set == right.template.set)
     }
 }

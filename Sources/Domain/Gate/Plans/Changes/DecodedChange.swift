@@ -31,6 +31,7 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var outsideOfGrant: String?
     /// What a person has to accept before the change joins that grant.
     private(set) var grantGaps: [GrantedFields.Gap] = []
+    private(set) var grantFit: GrantRoom.Fit?
     /// The pods that the requester has recently added to other workloads without approval.
     var earlierPods: Int = 0
     /// For a pool that is mixed before or after the change.
@@ -130,7 +131,8 @@ final class DecodedChange: @unchecked Sendable {
     }
 
     /// Instead of the allowances of policies, for a write under a grant.
-    func apply(_ grant: ActiveGrant, in namespace: String, _ context: GateContext) {
+    func apply(_ grant: ActiveGrant, fitting fit: GrantRoom.Fit?, in namespace: String, _ context: GateContext) {
+        grantFit = fit
         let review = GrantReview(decoded: self, effects: found, grant: grant, namespace: namespace, context: context)
         outsideOfGrant = review.reasonAgainst
         grantGaps = outsideOfGrant == nil ? review.gaps : []

@@ -52,9 +52,11 @@ package final class GateInput: Sendable {
         // The totals of earlier steps have their own sum.
         summed.enforcedTotal = estimate.enforcedTotal
         summedEstimate = summed
+        var room: GrantRoom? = request.grant.map { GrantRoom(of: $0.status, for: asked ?? whole, context) }
         for change in changes where change.grant == nil {
             if let grant = request.grant, change.change.state.isGranted || asked == nil {
-                change.apply(grant, in: request.namespace, context)
+                change.apply(
+                    grant, fitting: room?.add(change, context.policies.workloadKinds), in: request.namespace, context)
             } else {
                 change.apply(AllowanceReview(change, of: request, costing: summed, in: context))
             }

@@ -5,7 +5,7 @@ import KubeCore
 /// A spec does not show the pods of earlier specs, which take room in a grant for as long as they run.
 extension DecodedChange {
     /// The most room that the workload can take until its old pods are gone: the Jobs of a CronJob, or those that a rollout has
-    /// not replaced. For a deletion or a scale-down, Kubernetes stops the pods without waiting for anything.
+    /// not replaced. `leavingGPUs` counts the pods that a deletion or a scale-down stops.
     ///
     /// - Parameters:
     ///   - size: that of the new spec.
@@ -21,7 +21,10 @@ extension DecodedChange {
         // A Deployment also scales its old ReplicaSets up, and Argo Rollouts can run both revisions in full.
         let keepsOldCount: Bool = change.kind == .statefulSet && strategy.partition == 0
         let oldPods: Int = keepsOldCount ? min(pods, earlier.pods) : pods
-        let surge: Int = change.kind.name == "Rollout" ? pods : min(strategy.surge, pods)
+        // A Deployment does not wait for its terminating pods.
+        let grace: Int = PodView.template(in: change.before).spec["terminationGracePeriodSeconds"].podCount ?? 0
+        let isSlow: Bool = change.kind == .deployment && grace > GateContext.briefGrace
+        let surge: Int = change.kind.name == "Rollout" || isSlow ? pods : min(strategy.surge, pods)
         var peak: LeasedSize = size
         peak.gpus = (oldPods * max(old, new) + (pods - oldPods) * new + surge * min(old, new) + 999) / 1_000
         // The pods of this spec are old ones for the next.

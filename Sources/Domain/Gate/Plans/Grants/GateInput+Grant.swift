@@ -38,14 +38,8 @@ extension GateInput {
         // The leases of a task hold its room from its admission on.
         if request.isAdmitted, request.changes.allSatisfy({ $0.direct == nil }) { return [] }
         let status: GrantStatus = grant.status
-        // An edited task is admitted again with the Jobs that it has.
-        let others: [WorkloadLease] = context.commitments.leases.filter {
-            $0.writer == nil || $0.writer != asked.taskName || ($0.kind != .job && $0.from != nil)
-        }
-        var room = GrantRoom(of: status, in: request.namespace, others, context)
-        return changes.filter { $0.change.state.isGranted && $0.change.state.lease != nil }.flatMap {
-            change -> [Finding] in
-            guard let size = LeasedSize(of: change, context.policies.workloadKinds) else { return [] }
+        return changes.flatMap { change -> [Finding] in
+            guard let fit = change.grantFit else { return [] }
             if change.workload?.addsGPUs == true, status.left(at: context.now) == .zero,
                 let budget = status.terms.budget
             {
@@ -53,7 +47,7 @@ extension GateInput {
                     .grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)
                 ]
             }
-            return room.take(size, for: change).map {
+            return fit.excess.map {
                 .grantCeilingExceeded(grant: grant.task, resource: $0.resource, found: $0.found, limit: $0.limit)
             }
         }

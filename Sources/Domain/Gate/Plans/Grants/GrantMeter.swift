@@ -86,7 +86,7 @@ package struct GrantMeter: Sendable {
         let gap: Int64 = max(0, min(watchedSince, now).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
         // The last controller knew the final seconds and the empty nodes of pods that this one may never have seen.
-        unsettled = emptyNodes.values.reduce(unsettled, +)
+        unsettled = emptyNodes.values.reduce(unsettled + unusedNodes, +)
         if watchedSince >= earlier.through + Self.lag { status.assumed = status.assumed + (earlier.unsettled ?? .zero) }
         (status.through, status.hourly, status.unsettled) = (
             through, present.hourly, unsettled > .zero ? unsettled : nil

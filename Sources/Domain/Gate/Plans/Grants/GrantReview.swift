@@ -76,13 +76,10 @@ struct GrantReview {
     /// The extra pods of a rollout are usually gone within minutes, so a person can accept them beyond the grant's GPUs.
     private var surge: GrantedFields.Gap? {
         guard change.before?["replicas"] != nil, decoded.differences.contains(where: { $0.path.hasPrefix("/spec/") }),
-            let size = LeasedSize(of: decoded, context.policies.workloadKinds)
+            let gpus = decoded.grantFit?.surge
         else { return nil }
-        var room = GrantRoom(of: grant.status, in: namespace, context.commitments.leases, context)
-        let limit: Int = max(room.used.gpus, terms.gpus)
-        guard room.take(size, for: decoded).isEmpty, room.used.gpus > limit else { return nil }
         return GrantedFields.Gap(
-            value: "\(room.used.gpus) GPUs during a rollout", paths: [decoded.differences.first?.path ?? "/spec"])
+            value: "\(gpus)\(GrantedFields.duringRollout)", paths: [decoded.differences.first?.path ?? "/spec"])
     }
 
     /// Many nodes or a long grace period can cost more after the end than the approvers of the grant have read.

@@ -7,6 +7,13 @@ import KubeCore
 struct GrantRoom {
     typealias Excess = (resource: String, found: Int, limit: Int)
 
+    /// How one change fits.
+    struct Fit: Sendable {
+        var excess: [Excess] = []
+        /// The GPUs of the grant during the rollout of the change, if only these exceed its size.
+        var surge: Int?
+    }
+
     private(set) var used: LeasedSize = LeasedSize()
     /// A task runs its Jobs one at a time, so only the largest counts. The key nil stands for the task that is being planned.
     private var largestJobs: [String?: LeasedSize] = [:]
@@ -22,6 +29,7 @@ struct GrantRoom {
         let own: [Int] = leases.indices.filter { leases[$0].grant == grant.id && leases[$0].endedAt == nil }
         let seen: [WorkloadID: NamespaceSums.Workload]? =
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
+        used.gpus = context.leavingGPUs(of: leases.filter { $0.grant == grant.id }, under: terms, in: namespace)
         for place in own {
             let lease: WorkloadLease = leases[place]
             if lease.isHeld == true || (lease.isQueued == true && seen != nil && seen?[lease.id]?.hasPods != true) {
@@ -37,8 +45,27 @@ struct GrantRoom {
         }
     }
 
+    /// The room for a request. An edited task is admitted again with the Jobs that it has.
+    init(of grant: GrantStatus, for request: ChangeRequest, _ context: GateContext) {
+        let others: [WorkloadLease] = context.commitments.leases.filter {
+            $0.grant == grant.id
+                && ($0.writer == nil || $0.writer != request.taskName || ($0.kind != .job && $0.from != nil))
+        }
+        self.init(of: grant, in: request.namespace, others, context)
+    }
+
+    /// Adds the next change of a request; nil if that takes no room.
+    mutating func add(_ decoded: DecodedChange, _ kinds: WorkloadKinds) -> Fit? {
+        guard decoded.change.state.isGranted, decoded.change.state.lease != nil,
+            let size = LeasedSize(of: decoded, kinds)
+        else { return nil }
+        let limit: Int = max(used.gpus, terms.gpus)
+        let excess: [Excess] = take(size, for: decoded)
+        return Fit(excess: excess, surge: excess.isEmpty && used.gpus > limit ? used.gpus : nil)
+    }
+
     /// - Returns: the ceilings that the workload exceeds with its new size.
-    mutating func take(_ size: LeasedSize, for change: DecodedChange) -> [Excess] {
+    private mutating func take(_ size: LeasedSize, for change: DecodedChange) -> [Excess] {
         guard !change.waitsInQueue else { return excess(of: size, over: LeasedSize()) }
         var before: LeasedSize = used
         if change.change.operation == .run, change.change.direct == nil {

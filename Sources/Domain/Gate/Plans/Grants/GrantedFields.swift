@@ -33,7 +33,7 @@ package struct GrantedFields {
 
         /// The words around the amounts that also cover smaller ones.
         private static let ceilings: [(before: String, after: String)] = [
-            ("PersistentVolumeClaim resources.requests.storage=", ""), ("", " GPUs during a rollout"),
+            ("PersistentVolumeClaim resources.requests.storage=", ""), ("", GrantedFields.duringRollout),
         ]
 
         /// Nil for any other value. An amount that cannot be read covers only itself.
@@ -43,6 +43,7 @@ package struct GrantedFields {
         }
     }
 
+    static let duringRollout: String = " GPUs during a rollout"
     private static let readOnly: String = " read-only"
 
     /// A field with its steps below a PodSpec.
@@ -72,7 +73,15 @@ package struct GrantedFields {
             rest.removeAll { $0.steps.starts(with: root) }
         }
         let unknown = Set(Self.fields(of: change.kind).unlisted(among: rest.map(\.field)))
-        for leaf in rest where unknown.contains(leaf.field.path) { add(outsideOfPods: leaf) }
+        rest.removeAll { !unknown.contains($0.field.path) }
+        let claims: [Leaf] = rest.filter { $0.steps.contains { $0.hasPrefix("volumeClaim") } }
+        for leaf in rest where !claims.contains(where: { $0.steps == leaf.steps }) { add(outsideOfPods: leaf) }
+        guard !claims.isEmpty else { return }
+        // The names of its claims follow from its own, and those of another name can exist.
+        gaps.append(
+            Gap(
+                value: "the volumes of \(change.kind.name) \(Self.word(change.target)) (\(text(ofClaims: claims)))",
+                paths: claims.map(\.field.path)))
     }
 
     /// With the metadata that the change writes, and the access that its labels give.
@@ -113,11 +122,8 @@ package struct GrantedFields {
     }
 
     private mutating func add(outsideOfPods leaf: Leaf) {
-        var value: String = "\(change.kind.name) " + text(of: (Array(leaf.steps.dropFirst()), leaf.field))
-        if leaf.steps.contains(where: { $0.hasPrefix("volumeClaim") }) {
-            // The names of its claims follow from its own, and those of another name can exist.
-            value += " for \(Self.word(change.target))"
-        } else if let place = leaf.steps.firstIndex(of: "metadata") {
+        let value: String = "\(change.kind.name) " + text(of: (Array(leaf.steps.dropFirst()), leaf.field))
+        if let place = leaf.steps.firstIndex(of: "metadata") {
             let steps = Array(FieldPath(leaf.field.path).steps.dropFirst(place + 1))
             if steps.count < 2 || add(metadata: steps, leaf.field) { return }
         }
@@ -163,6 +169,10 @@ package struct GrantedFields {
         let own: [Leaf] = leaves.filter {
             $0.steps.starts(with: element) && $0.steps != element + ["name"] && $0.field.to != ""
         }
+        if own.contains(where: { $0.steps.dropFirst(2).first == "ephemeral" }) {
+            let value: String = "ephemeral volumes (\(text(ofClaims: own))), which its end deletes with their pods"
+            return gaps.append(Gap(value: value, paths: own.map(\.field.path)))
+        }
         var parts: [String] = own.map { text(of: (Array($0.steps.dropFirst(2)), $0.field)) }
         let folders: [JSONValue?] = Self.mounts(of: element, among: leaves).map {
             Self.value(at: $0 + ["subPath"], among: leaves)
@@ -203,6 +213,20 @@ package struct GrantedFields {
             || leaf.steps == ["csi", "driver"]
             || ["hostPath", "storageClassName", "runtimeRef"].contains(leaf.steps.first)
         return steps.joined(separator: ".") + "=" + Self.text(of: leaf.field.to, isOpen: isOpen)
+    }
+
+    /// For templates of claims, without what the API server adds to them.
+    private func text(ofClaims leaves: [Leaf]) -> String {
+        leaves.compactMap { leaf -> String? in
+            let steps: [String] = leaf.steps.drop { !$0.hasPrefix("volumeClaim") }.dropFirst().filter {
+                Int($0) == nil && $0 != "spec"
+            }
+            guard !["apiVersion", "kind", "status", "accessModes", "volumeMode"].contains(steps.first),
+                ![[:], [], .null].contains(leaf.field.to)
+            else { return nil }
+            return steps.map { Self.word($0.replacing("~1", with: "/")) }.joined(separator: ".") + "="
+                + Self.text(of: leaf.field.to, isOpen: !steps.contains("annotations"))
+        }.joined(separator: " ")
     }
 
     /// More people can read a grant than its objects, so a value that could be a secret appears as its digest.

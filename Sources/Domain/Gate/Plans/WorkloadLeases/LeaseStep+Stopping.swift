@@ -36,7 +36,7 @@ extension LeaseStep {
         {
             return hold(because: "its retention policy would delete volumes")
         }
-        if WorkloadEnding.hasEphemeralVolume(spec ?? [:]) {
+        if lease.grant == nil, WorkloadEnding.hasEphemeralVolume(spec ?? [:]) {
             return hold(because: "stopping its pods would delete their ephemeral volumes")
         }
         guard lease.ending.isCreated == true else { return shrink(live, by: rest ?? [:], pods, reading) }

@@ -40,8 +40,9 @@ extension WorkloadEnding {
     /// How to stop all of a workload. Nothing but a bare pod is deleted, so a person can resume the work.
     static func stopping(_ change: TargetChange) throws(Refusal) -> WorkloadEnding {
         let spec: JSONValue = change.after ?? [:]
+        // Under a grant, an approver accepts that ephemeral volumes go with their pods.
         if spec[path: "persistentVolumeClaimRetentionPolicy", "whenScaled"] == "Delete"
-            || hasEphemeralVolume(spec)
+            || (hasEphemeralVolume(spec) && !change.state.isGranted)
         {
             throw deletesVolumes
         }

@@ -54,7 +54,8 @@ struct GrantCard {
             values: ["namespace": object.metadata.namespace, "name": object.metadata.name],
             [
                 ConsoleParts.quiet(
-                    "Interlock stops the workloads of the grant now. It deletes their pods, and no volume."),
+                    "Interlock stops the workloads of the grant now. It deletes their pods. Volumes stay, unless they are ephemeral."
+                ),
                 HTML("label", [:], "Reason", HTML("input", ["name": "reason", "required": "", "maxlength": "900"])),
                 HTML("button", ["class": "stop"], "Revoke"),
             ])

@@ -113,7 +113,8 @@ struct HaltCommand: AsyncParsableCommand {
         let (count, confirmation) = (NumberText.count(work.count, "workload"), Confirmation.standard())
         guard
             yes || !confirmation.isPossible
-                || confirmation.agrees(to: "End \(count) now? Unsaved work is lost, and no volume is deleted.")
+                || confirmation.agrees(
+                    to: "End \(count) now? Unsaved work is lost, and only the ephemeral volumes of grants are deleted.")
         else {
             throw CommandExit.error("no workload was ended; the halt remains")
         }

@@ -167,7 +167,7 @@ struct GrantRevokeCommand: AsyncParsableCommand {
         commandName: "revoke", abstract: "End a grant now, and stop its workloads.",
         discussion: """
             An approver can revoke any grant, and an agent can return its own. Jobs are suspended, Deployments and \
-            StatefulSets are scaled to zero, and bare pods are deleted. No volume is deleted.
+            StatefulSets are scaled to zero, and bare pods are deleted. Volumes stay, unless they are ephemeral.
 
               interlock grant revoke researcher-x7k2p -n lab -m "wrong data set"
             """)

@@ -36,6 +36,16 @@ extension PackedJSON {
         return ["spec": ["containers": .array(containers)]]
     }
 
+    /// The same with only its selection of nodes; nil if it selects none, so that an autoscaler launches a cheaper node for it.
+    var selectionOfPod: JSONValue? {
+        var needed = JSONObject()
+        needed["nodeSelector"] = self["spec"]?["nodeSelector"]?.value
+        needed["affinity"] = self["spec"]?["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
+        guard !needed.isEmpty else { return nil }
+        needed["tolerations"] = self["spec"]?["tolerations"]?.value
+        return ["spec": .object(needed)]
+    }
+
     /// An autoscaler removes a node that has only daemons and static pods. A pod that reserves a GPU for others leaves with them.
     var keepsNode: Bool {
         let owners: [PackedJSON] = self["metadata"]?["ownerReferences"]?.elements ?? []
@@ -66,6 +76,13 @@ extension PackedJSON {
         }
         return scheduled?.string(at: "lastTransitionTime") ?? string(at: "status", "startTime")
             ?? string(at: "metadata", "creationTimestamp")
+    }
+
+    /// Nil unless it waits for a node.
+    var unschedulableTimeOfPod: String? {
+        guard nodeOfPod == nil, !isFinishedPod else { return nil }
+        return self["status"]?["conditions"]?.elements?.first { $0.string(at: "reason") == "Unschedulable" }?
+            .string(at: "lastTransitionTime")
     }
 
     /// The end of its last container, or else the last change of a condition. These times are in UTC, so they sort as

@@ -175,6 +175,8 @@ actor WorkloadRecorder {
         var record: PodRecord?
         if let node = object.nodeOfPod, cache.mayBeShared(node: node), object.keepsNode {
             record = pod(object, await template(object.requestsOfPod, key))
+        } else if object.unschedulableTimeOfPod != nil, object.keepsNode, let selection = object.selectionOfPod {
+            record = pod(object, await template(selection, key))
         }
         let (owner, labels) = (Self.owner(of: object), labels(of: object))
         // A pod can own other objects, as the leader of a LeaderWorkerSet does.
@@ -237,6 +239,8 @@ actor WorkloadRecorder {
         pod.queue = object.queueOfPod
         pod.node = object.nodeOfPod
         if pod.node != nil { pod.from = time(object.bindingTimeOfPod) }
+        pod.waitsSince = object.unschedulableTimeOfPod.map(time)
+        pod.stopsWithin = object.integer(at: "metadata", "deletionGracePeriodSeconds").map { Int32(clamping: $0) }
         if object.isFinishedPod { pod.until = time(object.endTimeOfPod) }
         return pod
     }
