@@ -61,6 +61,10 @@ bench-leases: bootstrap-tests ## Measure the cost of an agent's write beside 300
 	swift build --disable-default-traits --configuration release --product interlock
 	python3 Benchmarks/leases.py .build/release/interlock
 
+bench-releases: bootstrap-tests ## Measure the verdict on small and large Helm releases
+	swift build --disable-default-traits --configuration release --product interlock
+	python3 -B Benchmarks/releases.py .build/release/interlock
+
 soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000, or ARGS='--seeds 50 --from 200 --rate 400'
 	Scripts/suites/soak $(ARGS)
 
@@ -84,4 +88,4 @@ bootstrap: ## Install the system packages that are missing (apt or dnf)
 clean: ## Remove everything that was built
 	rm -rf .build
 
-.PHONY: help demo build test test-all test-release contract stories e2e tsan verify lint format generate bench bench-peer bench-writes bench-leases soak fuzz package image bootstrap bootstrap-tests clean
+.PHONY: help demo build test test-all test-release contract stories e2e tsan verify lint format generate bench bench-peer bench-writes bench-leases bench-releases soak fuzz package image bootstrap bootstrap-tests clean

@@ -16,12 +16,14 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parent.parent
 AGENTS, LEASES, WRITES = 20, 300, 60
+DEPLOYMENTS = "/apis/apps/v1/namespaces/{}/deployments"
 # Seconds after each measured write, for the work that follows it.
 PAUSE = 0.5
 # No webhook names the author of an agent here.
@@ -85,26 +87,26 @@ def deployment(name: str, namespace: str, lease: str = "none") -> Any:
 class Agent:
     """A user with a namespace, a policy and a Deployment of its own."""
 
-    def __init__(self, name: str, program: str, pki: Path, port: int) -> None:
+    def __init__(self, name: str, program: str, pki: Path, port: int, *options: str) -> None:
         self.name, self.replicas = name, 1
         context = ssl.create_default_context(cafile=pki / "ca.crt")
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         context.load_cert_chain(pki / "admin.crt", pki / "admin.key")
         self.connection = http.client.HTTPSConnection("127.0.0.1", port, context=context)
         apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}, deployment("web", name))
-        manifests = run(program, "agent", "onboard", "ops", "-n", name, "--user", name, "--enforce")
+        manifests = run(program, "agent", "onboard", "ops", "-n", name, "--user", name, "--enforce", *options)
         stamped = run("kubectl", "annotate", "--local", "-f", "-", "-o", "json", *STAMPS, text=manifests)
         run("kubectl", "apply", "-f", "-", text=stamped)
         spec = {"allow": [{"actions": ["Any"]}], "budget": {"currency": "USD", "maxMonthly": "1000000"}}
         run("kubectl", "patch", f"guardpolicy/{name}-ops", "--type=merge", "-p", json.dumps({"spec": spec}))
 
-    def send(self, method: str, path: str, body: Any) -> tuple[float, str]:
+    def send(self, method: str, path: str, body: Any, collection: str = DEPLOYMENTS) -> tuple[float, str]:
         """Returns the seconds, and the refusal if there is one."""
         kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
         headers = {"Content-Type": kind, "Impersonate-User": self.name, "Impersonate-Group": "ai-agents"}
         start = time.monotonic()
         with contextlib.closing(self.connection):
-            address = f"/apis/apps/v1/namespaces/{self.name}/deployments{path}"
+            address = collection.format(self.name) + path
             self.connection.request(method, address, json.dumps(body), headers)
             response = self.connection.getresponse()
             text = response.read().decode()
@@ -162,42 +164,50 @@ def at_once(title: str, agents: list[Agent], prefix: str, count: int) -> None:
         report(title, [answer for answers in series for answer in answers])
 
 
-def benchmark(program: str, folder: Path) -> None:
+@contextlib.contextmanager
+def installed(program: str, folder: Path) -> Iterator[int]:
+    """Yields the process ID of the controller."""
     os.environ["KUBECONFIG"] = str(folder / "kubeconfig")
-    port = int((folder / "ports").read_text().split()[2])
-    relay = Relay(port)
-    kubeconfig = folder / "kubeconfig-interlock"
-    kubeconfig.write_text(kubeconfig.read_text().replace(f":{port}", f":{relay.listener.getsockname()[1]}"))
     run(program, "install", "--apply", "--without-mutation")
     prices = run(program, "prices", "import", "--built-in", "aws", "--region", "us-east-1", "--name", "aws")
     run("kubectl", "create", "-f", "-", text=prices)
+    kubeconfig = folder / "kubeconfig-interlock"
     command = [program, "controller", "--kubeconfig", str(kubeconfig), "--listen", "127.0.0.1:0", *guard_writes(folder)]
     with (folder / "controller.log").open("w") as log, subprocess.Popen(command, stderr=log) as controller:
         try:
-            agents = [Agent(f"agent-{number}", program, folder / "pki", port) for number in range(AGENTS)]
-            run("kubectl", "wait", "guardpolicies", "--all", "--for=condition=Ready")
-            report("the first writes", [agent.scale() for agent in agents])
-            measure("a scale-up without leases", agents, controller.pid, relay)
-            at_once(f"{AGENTS} agents create {LEASES} leases", agents, "leased", LEASES // AGENTS)
-            time.sleep(10)
-            measure(f"a scale-up with {LEASES} leases", agents, controller.pid, relay)
-            at_once(f"{AGENTS} agents create more", agents, "more", 3)
+            yield controller.pid
         finally:
             controller.terminate()
 
 
-def main() -> None:
+def leases(program: str, folder: Path, port: int) -> None:
+    relay = Relay(port)
+    kubeconfig = folder / "kubeconfig-interlock"
+    kubeconfig.write_text(kubeconfig.read_text().replace(f":{port}", f":{relay.listener.getsockname()[1]}"))
+    with installed(program, folder) as process:
+        agents = [Agent(f"agent-{number}", program, folder / "pki", port) for number in range(AGENTS)]
+        run("kubectl", "wait", "guardpolicies", "--all", "--for=condition=Ready")
+        report("the first writes", [agent.scale() for agent in agents])
+        measure("a scale-up without leases", agents, process, relay)
+        at_once(f"{AGENTS} agents create {LEASES} leases", agents, "leased", LEASES // AGENTS)
+        time.sleep(10)
+        measure(f"a scale-up with {LEASES} leases", agents, process, relay)
+        at_once(f"{AGENTS} agents create more", agents, "more", 3)
+
+
+def main(benchmark: Callable[[str, Path, int], None]) -> None:
     if len(sys.argv) != 2:
-        sys.exit("usage: leases.py PROGRAM")
-    print("starting Kubernetes; the benchmark takes about three minutes", file=sys.stderr)
+        sys.exit(f"usage: {Path(sys.argv[0]).name} PROGRAM")
+    print("starting Kubernetes; the benchmark takes up to three minutes", file=sys.stderr)
     # The server stops when its standard input is closed.
     command = [str(ROOT / "Scripts/bench/server"), "--still-workloads"]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         answer = json.loads((server.stdout and server.stdout.readline()) or "{}")
         if "folder" not in answer:
             sys.exit(f"error: {answer.get('skipped', 'Kubernetes did not start')}")
-        benchmark(str(Path(sys.argv[1]).resolve()), Path(answer["folder"]))
+        folder = Path(answer["folder"])
+        benchmark(str(Path(sys.argv[1]).resolve()), folder, int((folder / "ports").read_text().split()[2]))
 
 
 if __name__ == "__main__":
-    main()
+    main(leases)
