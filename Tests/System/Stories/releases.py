@@ -27,7 +27,13 @@ class ReleaseStory(Team):
     def render(self, tag, verb):
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
         self.role["rules"][0]["verbs"] = [verb]
-        for item in self.web, self.role, self.hook:
+        secret = make("Secret", "db", self.name, stringData={"password": str(tag), verb: "1"})
+        # Helm waits until a Job has finished, which no simulated pod does, so this hook is a suspended CronJob.
+        migration = self.workload("CronJob", "migration", size=1, gpus=0)
+        migration["metadata"]["annotations"], migration["spec"]["suspend"] = self.hook["metadata"]["annotations"], True
+        container = migration["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]
+        container.update(image=f"example.com/migration:{tag}", envFrom=[{"secretRef": {"name": "db"}}])
+        for item in self.web, self.role, self.hook, secret, migration:
             (self.chart / f"templates/{item['kind']}.yaml").write_text(json.dumps(item))
 
     def helm(self, *arguments):

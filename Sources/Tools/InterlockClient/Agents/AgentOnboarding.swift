@@ -304,7 +304,8 @@ package struct AgentOnboarding: Sendable {
               - {actions: [UndoRollout], maxPerHour: 3}
               - {actions: [DeletePod], maxPerHour: 6}
               - {actions: [Suspend]}
-              - {actions: [Exec], commands: [ps, ps aux, df ..., ls ...]}\(cordoning)
+              - {actions: [Exec], commands: [ps, ps aux, df ..., ls ...]}
+              - {actions: [Repair], kinds: [Job.batch], upTo: {dailyTotal: "100"}, maxPerHour: 6}\(cordoning)
             """
         return """
             apiVersion: interlock.dev/v1alpha1

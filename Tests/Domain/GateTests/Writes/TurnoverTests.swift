@@ -247,7 +247,7 @@ struct TurnoverTests {
                     to: WriteWorld.object(
                         "Job", in: "batch/v1", ["metadata": metadata, "spec": template.merging(patch: job)])))
         }
-        #expect(try decide(job: ["backoffLimit": 6]) == .allow)
+        #expect(try decide(job: ["backoffLimit": 6, "activeDeadlineSeconds": 600]) == .allow)
         #expect(
             try [decide(job: new), decide(job: ["parallelism": 9]), decide(isSuspended: true)] == [.deny, .deny, .deny])
     }
@@ -281,5 +281,46 @@ struct TurnoverTests {
                 ObjectWrite(
                     from: WriteWorld.web(mistyped),
                     to: WriteWorld.web(container: ["image": "example.com:5000/web:2"], mistyped))) == .allow)
+    }
+
+    @Test("a pod is the last one of its workload, although others have its labels", arguments: [true, false])
+    func lastPod(isDeletion: Bool) throws {
+        var world = try Live("StatefulSet", pods: ["old", "old"]).world
+        world.neighbors?[1]["metadata"]?["ownerReferences"] = [["kind": "Job", "name": "backup", "controller": true]]
+        let pod = try #require(world.neighbors?.first).merging(patch: Live.template("old")["template"] ?? [:])
+        let write =
+            isDeletion
+            ? ObjectWrite(deleting: pod) : ObjectWrite(from: pod, to: pod.merging(patch: new["template"] ?? [:]))
+        #expect(
+            world.assess(write).plan.changes.flatMap(\.effects).map(\.text) == [
+                "stops the last ready pod of its StatefulSet"
+            ])
+    }
+
+    @Test(
+        "a shared budget also expects the missing pod of another workload",
+        arguments: [(2, Decision.allow), (3, .requireApproval)])
+    func sharedBudget(expectedPods: Int, expected: Decision) throws {
+        var live = try Live("StatefulSet", pods: ["old", "old"], budget: ["maxUnavailable": 1])
+        live.world.neighbors?[4]["status"] = ["expectedPods": expectedPods.json]
+        #expect(live.decide(new) == expected)
+    }
+
+    @Test("the daemons of a revision stay when their placement returns")
+    func daemonUndo() throws {
+        let live = try Live(
+            "DaemonSet", pods: ["old", "old", "bad"], ["template": ["spec": ["nodeSelector": ["zone": "b"]]]])
+        var undo = Live.template("old")
+        undo["template"]?["spec"]?["nodeSelector"] = .null
+        #expect(live.loss(undo) == "")
+    }
+
+    @Test(
+        "old pods with a long grace period need room under a GPU limit",
+        arguments: [(30, Decision.allow), (120, .requireApproval)])
+    func slowRollout(grace: Int, expected: Decision) throws {
+        let spec: JSONValue = ["template": ["spec": ["terminationGracePeriodSeconds": grace.json]]]
+        let live = try Live("Deployment", pods: ["old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 24}")
+        #expect(live.decide(Live.template("new", gpus: 8)) == expected)
     }
 }

@@ -40,7 +40,10 @@ extension EffectSearch {
         let hasSameSpec: Bool = JSONDifference.between(
             before: JobTemplate.judged(template["spec"] ?? [:]), after: change.after
         ).allSatisfy {
-            $0.from == nil && Repair.jobDefaults[$0.path]?.contains($0.to ?? .null) == true
+            // A policy can require an end that the template does not have.
+            $0.from == nil
+                && ($0.path == "/activeDeadlineSeconds"
+                    || Repair.jobDefaults[$0.path]?.contains($0.to ?? .null) == true)
         }
         // A Job without labels gets those of its pods.
         let sources: [JSONValue] = [template, PodView.template(in: spec).object]

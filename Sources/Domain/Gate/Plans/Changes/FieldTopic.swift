@@ -62,7 +62,10 @@ package enum FieldTopic {
 
     /// Only the names.
     package static func list(paths: [String], of kind: TargetKind) -> String? {
-        list(paths.map { name(of: $0, in: kind) }.withoutRepetition) { $0 }
+        // A kind without a spec is judged with an empty one, and the API server adds the other two to each claim.
+        let implied: [String] = ["/spec"] + (kind == .claim ? ["/spec/volumeMode", "/metadata/finalizers/0"] : [])
+        let written: [String] = paths.filter { !implied.contains($0) }
+        return list((written.isEmpty ? paths : written).map { name(of: $0, in: kind) }.withoutRepetition) { $0 }
     }
 
     private static func list(_ names: [String], text: (String) -> String) -> String? {
@@ -72,7 +75,7 @@ package enum FieldTopic {
     }
 
     /// Nil unless two images differ only in their tags. A colon before a slash belongs to the registry.
-    private static func tags(_ one: String, _ other: String) -> (Substring, Substring)? {
+    static func tags(_ one: String, _ other: String) -> (Substring, Substring)? {
         guard let colon = one.lastIndex(of: ":"), !one.contains("@"), other.hasPrefix(one[...colon]) else { return nil }
         let tags = (one[colon...].dropFirst(), other.dropFirst(one[...colon].count))
         return (tags.0 + tags.1).contains { "/:@".contains($0) } ? nil : tags

@@ -85,9 +85,13 @@ extension EffectSearch {
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
         let left: Int = others.count(where: \.isReady) + own - lost
         // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
+        let reported: Int = budget[path: "status", "expectedPods"].podCount ?? 0
+        let ownBefore: Int = max(
+            selected.count(where: isOfTarget),
+            (change.through == nil ? change.before?["replicas"].podCount : change.state.replicas) ?? 0)
+        // The budget also expects the pods of other workloads that are terminating or missing.
         let expected: Int =
-            loss.replicas.map { $0 + others.count }
-            ?? max(others.count + 1, budget[path: "status", "expectedPods"].podCount ?? 0)
+            loss.replicas.map { $0 + max(others.count, reported - ownBefore) } ?? max(others.count + 1, reported)
         let needed: Int =
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)

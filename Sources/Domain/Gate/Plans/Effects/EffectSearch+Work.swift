@@ -13,16 +13,25 @@ extension EffectSearch {
     // MARK: Pods
 
     mutating func searchPod() {
-        guard let status = status() else { return }
+        // The kubelet stops a container to give it another image.
+        let isRestart: Bool = decoded.contentDifferences.contains {
+            $0.path.hasPrefix("/spec/containers/") && $0.path.hasSuffix("/image")
+        }
+        guard isDeletion || isRestart, let status = status() else { return }
         let pod = PodView(["status": status])
-        guard pod.isWorking else { return markAsCleanup() }
+        guard pod.isWorking else { return isDeletion ? markAsCleanup() : () }
         guard let owner = change.state.owner, AllowedAction.replacingOwners.contains(owner) else {
-            return add(.workLost, "stops a running pod that nothing replaces", isOwnWork: true)
+            return add(
+                .workLost, isDeletion ? "stops a running pod that nothing replaces" : "restarts a running container",
+                isOwnWork: true)
         }
         guard pod.isReady else { return }
         // The pods of a rollout can differ in any label that their selector leaves out, which errs toward asking.
-        let others: [PodTurnover.Pod] = pods(labelled: change.labels.filter { !Self.ownLabels.contains($0.key) })
-            .filter { $0.isServing && $0.uid != change.targetUID }.map { PodTurnover.Pod(labels: $0.labels) }
+        let alike: [PodView] = pods(labelled: change.labels.filter { !Self.ownLabels.contains($0.key) })
+        let workload: (kind: String, name: String)? = alike.first(where: isOfTarget)?.workload
+        let others: [PodTurnover.Pod] = alike.filter { other in
+            other.isServing && !isOfTarget(other) && workload.map { other.workload ?? ("", "") == $0 } ?? true
+        }.map { PodTurnover.Pod(labels: $0.labels) }
         guard unasked.isEmpty else { return _ = answer(to: .budgets) }
         let own = PodTurnover.Pod(labels: change.labels)
         judge(

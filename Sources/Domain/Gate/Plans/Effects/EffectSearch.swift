@@ -51,7 +51,7 @@ struct EffectSearch {
         switch change.kind {
         case .configMap: searchConfigMap()
         case .service: searchService()
-        case .pod: if isDeletion { searchPod() }
+        case .pod: searchPod()
         case .job: searchJob()
         case .cronJob: if isDeletion { searchOtherJobs() } else { searchCronJob() }
         default:

@@ -76,7 +76,9 @@ struct LivePods {
     /// been ready for `minReadySeconds`.
     private var daemonsThatStay: Int {
         guard hasOutdated else { return ready }
-        if PodView.template(in: change.before).placement != PodView.template(in: change.after).placement { return 0 }
+        if PodView.template(in: change.before).placement != PodView.template(in: change.after).placement {
+            return pods.count { $0.isReady && current.after.contains($0.revision) }
+        }
         let seconds: Int = change.after?["minReadySeconds"].podCount ?? 0
         guard seconds > 0, RolloutStrategy(of: .daemonSet, change.after, replicas: replicas).replacesPods else {
             return ready

@@ -55,7 +55,14 @@ extension TargetChange {
         guard isStarted || replicas + strategy.surge > present + earlier.surge, updated < existing else { return 0 }
         if hasOnlyUnscheduledPods { return 0 }
         let counted: Int = max(new, mostReplicas ?? 0) + max(0, existing - max(old, mostReplicas ?? 0))
-        return max(0, replicas + min(strategy.surge, max(replicas, existing)) - counted)
+        let surge: Int = isStarted && keepsOldPods ? max(strategy.surge, existing - updated) : strategy.surge
+        return max(0, replicas + min(surge, max(replicas, existing)) - counted)
+    }
+
+    /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.
+    var keepsOldPods: Bool {
+        kind == .deployment && after?[path: "strategy", "type"] != "Recreate"
+            && PodView.template(in: before).spec["terminationGracePeriodSeconds"].podCount ?? 0 > GateContext.briefGrace
     }
 
     /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.

@@ -21,10 +21,7 @@ extension DecodedChange {
         // A Deployment also scales its old ReplicaSets up, and Argo Rollouts can run both revisions in full.
         let keepsOldCount: Bool = change.kind == .statefulSet && strategy.partition == 0
         let oldPods: Int = keepsOldCount ? min(pods, earlier.pods) : pods
-        // A Deployment does not wait for its terminating pods.
-        let grace: Int = PodView.template(in: change.before).spec["terminationGracePeriodSeconds"].podCount ?? 0
-        let isSlow: Bool = change.kind == .deployment && grace > GateContext.briefGrace
-        let surge: Int = change.kind.name == "Rollout" || isSlow ? pods : min(strategy.surge, pods)
+        let surge: Int = change.kind.name == "Rollout" || change.keepsOldPods ? pods : min(strategy.surge, pods)
         var peak: LeasedSize = size
         peak.gpus = (oldPods * max(old, new) + (pods - oldPods) * new + surge * min(old, new) + 999) / 1_000
         // The pods of this spec are old ones for the next.

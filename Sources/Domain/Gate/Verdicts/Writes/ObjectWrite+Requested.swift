@@ -172,9 +172,36 @@ extension ObjectWrite {
             return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
         case (.delete, .create): return isEarlier
         case (.update, .update):
+            // A rollback cannot remove the keys that came from `stringData`.
+            if isRewritten, marks.after == admitted.after { return true }
             return isEarlier && (scales || before?[path: "spec", "replicas"] == after?[path: "spec", "replicas"])
                 && (isRewritten || Self.progress(of: write, admitted: admitted, live: stored) == .written)
         default: return false
         }
+    }
+
+    /// The creation of an earlier revision's hook, with the image tags and the labels that an upgrade gives to its other objects. If
+    /// that is the approved hook, the approver has seen each value of this one.
+    package func upgraded(by plan: PlanStatus) -> ObjectWrite {
+        let fields: [FieldDifference] = plan.changes.flatMap(\.differences)
+        func upgraded(_ value: JSONValue, at path: String) -> JSONValue {
+            if let elements = value.arrayValue { return .array(elements.map { upgraded($0, at: path) }) }
+            if let members = value.objectValue {
+                let parent: String = path == "/labels" ? path : ""
+                return .object(
+                    JSONObject(
+                        members.map { ($0.key, upgraded($0.value, at: parent + JSONPointer([$0.key]).description)) }))
+            }
+            guard path == "/image" || path.hasPrefix("/labels/"), let text = value.stringValue else { return value }
+            for field in fields where field.path.hasSuffix(path) {
+                guard let old = field.from?.stringValue, let new = field.to?.stringValue else { continue }
+                if text == old { return .string(new) }
+                if let (from, to) = FieldTopic.tags(old, new), text.hasSuffix(":" + from) {
+                    return .string(String(text.dropLast(from.count) + to))
+                }
+            }
+            return value
+        }
+        return ObjectWrite(verb, target, stored: stored, after: after.map { upgraded($0, at: "") })
     }
 }

@@ -139,8 +139,10 @@ struct HelmPlanner: Sendable {
         case .found(_, let live) where ProtectedKinds.isOpenable(kind):
             // The controller may never write these kinds, not even in a dry run.
             let wanted: JSONValue = Self.stored(manifest)
+            // Kubernetes moves `stringData` to `data`, so a key that leaves it stays in the Secret.
             let result: JSONValue = try await ManifestPrediction.result(
-                of: wanted, after: live == nil ? nil : earlier.map(Self.stored),
+                of: wanted,
+                after: live == nil ? nil : earlier.map { Self.stored($0.merging(patch: ["stringData": .null])) },
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):

@@ -68,9 +68,12 @@ extension WriteJudge {
                 now - start < WriteMachine.timeout.duration
             else { return false }
             if requested.createsHook, deletesHook { return true }
-            // A hook can run for the upgrade and for its rollback.
+            // A hook can run for the upgrade and for its rollback, which takes it from the earlier revision.
             let repeatsHook: Bool =
-                requested.createsHook && task.status.plan?.changes.contains(where: part.isPlanned) == true
+                requested.createsHook
+                && task.status.plan.map { plan in
+                    [part, part.upgraded(by: plan)].contains { plan.changes.contains(where: $0.isPlanned) }
+                } == true
             return objectives.contains(task.spec.objective)
                 && (repeatsHook || part.reverses(requested, admitted: admitted))
         }
