@@ -57,6 +57,7 @@ package struct ObservedWorkload: SchemaObject {
     package var name: String = ""
     package var ready: Int = 0
     package var failing: Int = 0
+    package var isRolledOut: Bool?
     package var startSeconds: Int?
     package var template: String = ""
 
@@ -67,6 +68,7 @@ package struct ObservedWorkload: SchemaObject {
         .required("name", \.name, "Name of the workload."),
         .required("ready", \.ready, "Pods that were ready."),
         .required("failing", \.failing, "Pods that were missing, not ready or restarting."),
+        .optional("rolledOut", \.isRolledOut, "Whether all its pods were ready with the previous template."),
         .optional("startSeconds", \.startSeconds, "How long its pods had taken to become ready."),
         .required("template", \.template, "Digest of the pod spec after the write."),
     ]

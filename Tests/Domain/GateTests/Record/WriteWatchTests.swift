@@ -52,6 +52,8 @@ struct WriteWatchTests {
         var services: [ServiceReading] = []
         var agent = "helper"
         var updated = 0
+        var kind = "Deployment"
+        var events: [JSONValue] = []
         var metadata: JSONValue = ["labels": ["app": "web"]]
         var container: JSONValue = ["envFrom": [["configMapRef": ["name": "settings"]]]]
         var results: [String: WriteObservation] = [:]
@@ -64,7 +66,7 @@ struct WriteWatchTests {
             return WriteWorld.web(
                 replicas: 2, container: container,
                 [
-                    "spec": spec,
+                    "kind": kind.json, "spec": spec,
                     "status": [
                         "replicas": pods.count.json, "readyReplicas": ready.json, "updatedReplicas": updated.json,
                     ],
@@ -101,10 +103,11 @@ struct WriteWatchTests {
         /// Reads every ten seconds.
         mutating func pass(_ seconds: Int) {
             for time in stride(from: second, through: second + seconds, by: 10) {
-                var reading = WorkloadReading(TargetKind(group: "apps", name: "Deployment"), web)
+                var reading = WorkloadReading(TargetKind(group: "apps", name: kind), web)
                 let now = Fixture.now + .seconds(time)
                 if watch.needsPods(of: reading, isThorough: true, at: now) { reading.selected = pods.map(PodView.init) }
                 if watch.needsConfigMaps(of: reading) { reading.note(configMap: settings, named: "settings") }
+                for uid in reading.stalled { reading.note(events: events, of: uid) }
                 reports += watch.advance(seeing: [reading], services: services, at: now).map { (time, $0.regression) }
                 results.merge(watch.takeChanges()) { $1 }
             }
@@ -263,7 +266,7 @@ struct WriteWatchTests {
             } else {
                 shop.write(["args": ["--verbose"]])
             }
-            shop.pods.append(Self.pod(Self.waiting("ErrImagePull")))
+            shop.pods.append(Self.pod(Self.crashed(at: 5)))
             shop.pass(60)
             let regression = shop.reports.first?.regression
             #expect(
@@ -358,15 +361,64 @@ struct WriteWatchTests {
         #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .superseded)
     }
 
-    @Test("an earlier write is cleared by a minute of ready pods, and else shares the regression", arguments: [10, 60])
-    func twoWrites(gap: Int) {
+    @Test("an earlier write shares a regression unless its pods were ready for longer than the failure takes",
+        arguments: [(10, 2, nil, false), (10, 0, nil, true), (60, 0, nil, true), (10, 2, 1, false), (10, 2, 20, true), (60, 2, 20, false)] as [(Int, Int, Int?, Bool)])
+    func twoWrites(gap: Int, updated: Int, crashesAfter: Int?, isShared: Bool) {
         var shop = Shop()
         shop.write(["image": "web:2"])
+        shop.updated = updated
         shop.pass(gap)
-        shop.write(["image": "web:missing"])
-        shop.pods.append(Self.pod(created: gap, Self.waiting("ImagePullBackOff")))
+        shop.write(["image": "web:3"])
+        shop.pods.append(Self.pod(created: gap, crashesAfter.map { Self.crashed(at: gap + $0) } ?? Self.waiting("ImagePullBackOff")))
         shop.pass(100)
-        #expect(shop.reports.map(\.regression.writes) == [gap < 60 ? ["w2", "w1"] : ["w2"]])
+        #expect(shop.reports.map(\.regression.writes) == [isShared ? ["w2", "w1"] : ["w2"]])
+    }
+
+    @Test("the rollback of a report keeps the agent's scale-up", arguments: [waiting("ErrImagePull"), crashed(at: 5)])
+    func earlierScaleUp(status: JSONValue) {
+        var shop = Shop()
+        shop.write(from: shop.web.merging(patch: ["spec": ["replicas": 1]]), to: shop.web)
+        shop.write(["image": "web:2"])
+        shop.pods.append(Self.pod(status))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.writes) == [["w2"]])
+    }
+
+    @Test("a pod that had restarted or was starting does not hide a bad image", arguments: [0, 1, 4])
+    func unsteady(restarts: Int) {
+        var shop = Shop()
+        let status: JSONValue = restarts == 0 ? [:] : Self.crashed(at: -9).merging(patch: ["restartCount": restarts.json])
+        shop.pods[1] = Self.pod(created: -20, ready: restarts == 0 ? nil : -5, status)
+        shop.write(["image": "web:missing"])
+        if restarts == 0 { shop.pods[1] = Self.pod(created: -20, ready: 5) }
+        shop.pods.append(Self.pod(Self.waiting("ErrImagePull")))
+        shop.pass(60)
+        #expect(shop.results["w1"]?.result == .regressed)
+    }
+
+    @Test("a failure that only an event shows is reported, and a slow disk is not", arguments: [
+        ("FailedCreate", "exceeded quota", true), ("FailedMount", "configmap references non-existent config key: a", true),
+        ("FailedMount", "secret \"db\" not found", true), ("FailedMount", "timed out waiting for the condition", false)])
+    func event(reason: String, note: String, isReported: Bool) {
+        var shop = Shop()
+        if reason == "FailedCreate" { shop.kind = "StatefulSet" }
+        shop.write(["args": ["--verbose"]])
+        let pending = Self.pod(Self.waiting("ContainerCreating"), ["metadata": ["uid": "p"], "status": ["phase": "Pending"]])
+        (shop.pods, shop.events) = (reason == "FailedCreate" ? [] : [pending], [["reason": reason.json, "note": note.json]])
+        shop.pass(120)
+        #expect(shop.reports.isEmpty != isReported)
+    }
+
+    @Test("a replaced Service or a renamed port can take the endpoints away", arguments: [true, false])
+    func lostEndpoints(isReplaced: Bool) {
+        var shop = Shop()
+        let service = WriteWorld.object("Service", ["spec": ["selector": ["app": "web"], "ports": [["port": 80, "targetPort": "http"]]]])
+        shop.services = [ServiceReading(service)]
+        shop.services[0].endpoints = isReplaced ? [] : [PodView(Self.old)]
+        shop.container["ports"] = [["name": "http", "containerPort": 80]]
+        if isReplaced { shop.delete(service) } else { shop.write(["ports": [["name": "web", "containerPort": 80]]]) }
+        shop.pass(60)
+        #expect(shop.results["w1"]?.result == .regressed)
     }
 
     @Test("an open circuit breaker asks for approval until its cooldown ends, except for the agent's reverts")
@@ -387,14 +439,15 @@ struct WriteWatchTests {
         func decision(_ write: ObjectWrite) -> Decision {
             Gate.assess(request(write), in: world.context).verdict.decision
         }
-        world.record(request(image(from: 1, to: 2)))
+        for (old, new) in [(8, 9), (0, 1), (1, 2)] { world.record(request(image(from: old, to: new))) }
         for (id, expected) in [("a", Decision.allow), ("a", .allow), ("b", .requireApproval)] {
             var regression = Regression()
             (regression.at, regression.writes, regression.policies) = (world.now, [id], ["guard"])
             _ = agent.status.add(regression, breakers: terms)
             #expect(decision(image(from: 2, to: 3)) == expected)
         }
-        #expect(decision(image(from: 2, to: 1)) == .allow)
+        #expect([1, 0].map { decision(image(from: 2, to: $0)) } == [.allow, .allow])
+        #expect(decision(image(from: 2, to: 8)) == .requireApproval, "somebody else has changed 9 to 0")
         world.record(request(image(from: 2, to: 1)))
         #expect(decision(image(from: 1, to: 2)) == .requireApproval, "a revert is not reverted")
         world.now = world.now + .seconds(1_800)

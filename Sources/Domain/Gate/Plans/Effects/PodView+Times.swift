@@ -26,7 +26,7 @@ extension PodView {
     }
 
     /// The latest end of each container that should keep running, unless its node caused it by a reboot.
-    var crashes: [(at: Timestamp, restarts: Int, cause: String)] {
+    var crashes: [(at: Timestamp, restarts: Int, cause: String, length: Duration)] {
         let names: [JSONValue?] = (spec["initContainers"]?.arrayValue ?? []).filter { $0["restartPolicy"] == nil }
             .map { $0["name"] }
         return containers.compactMap { container in
@@ -37,7 +37,7 @@ extension PodView {
             // The message can quote the command or the log.
             let cause: String =
                 end["reason"] == "OOMKilled" ? "OOMKilled" : "exit code \(end["exitCode"]?.integerValue ?? 0)"
-            return (time, container["restartCount"].podCount ?? 0, cause)
+            return (time, container["restartCount"].podCount ?? 0, cause, time - (Self.time(end["startedAt"]) ?? createdAt ?? time))
         }
     }
 

@@ -26,6 +26,7 @@ enum PodFailure: Sendable, Hashable {
         /// Whether no pod of the workload is ready.
         let isDown: Bool
         let missingConfigMaps: [String]
+        let unmountedPods: Set<String>
 
         var changesProbe: Bool { !aspects.isDisjoint(with: [.changedProbe, .newProbe]) }
     }
@@ -39,6 +40,15 @@ enum PodFailure: Sendable, Hashable {
         case .lostReadiness: "stopped being ready"
         case .neverReady: "did not become ready"
         case .unschedulable: "cannot be scheduled"
+        }
+    }
+
+    /// Whether the pod has failed before its program could run, or without it ever being ready.
+    var isAtStart: Bool {
+        switch self {
+        case .image, .unschedulable, .neverReady: true
+        case .start(let reason): reason != "CrashLoopBackOff"
+        case .crash, .lostReadiness: false
         }
     }
 
@@ -91,6 +101,9 @@ enum PodFailure: Sendable, Hashable {
                 .filter { $0["optional"] != true }.compactMap { $0["name"]?.stringValue }
             if let name = needed.first(where: background.missingConfigMaps.contains) {
                 return .start(reason: "the ConfigMap \(name) does not exist")
+            }
+            if background.unmountedPods.contains(pod.uid ?? "") {
+                return .start(reason: "a volume names a missing Secret, ConfigMap or key")
             }
             return age >= longestStart ? .neverReady : nil
         }

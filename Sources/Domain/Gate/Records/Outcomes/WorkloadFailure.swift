@@ -43,10 +43,11 @@ struct WorkloadFailure {
         let background = PodFailure.Background(
             since: since, aspects: aspects,
             usualStart: baselines.compactMap(\.startSeconds).max().map { .seconds($0) }, isDown: serving == 0,
-            missingConfigMaps: workload.missingConfigMaps)
+            missingConfigMaps: workload.missingConfigMaps, unmountedPods: workload.refused)
         let failures: [PodFailure] = workload.pods.compactMap { PodFailure(of: $0, background, at: now) }
         let hasLostPods: Bool = serving < min(before.ready, workload.desired)
-        let isWorse: Bool = before.failing == 0 || (failures.count > before.failing && hasLostPods)
+        let recovered: Int = workload.recovered(since: since, countsRestarts: failures.allSatisfy(\.isAtStart))
+        let isWorse: Bool = before.failing <= recovered || (failures.count > before.failing && hasLostPods)
         let own: [RecordedWrite] = writes.filter { $0.kind != .configMap && $0.kind != .service }
         let left: String = writes.last?.baseline(of: workload.title)?.template ?? ""
         if isWorse, let failure = failures.first {
@@ -63,10 +64,12 @@ struct WorkloadFailure {
                 doubt = doubt ?? "its pods were ready after the write, and only their replacements fail"
             }
             if !workload.hasSpec(of: left) { keepWritesInForce(for: failure, wasFailing: wasFailing) }
+            dropWritesThatWorked(before: failure)
         } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template),
             workload.hasSpec(of: left)
         {
             self.writes = own
+            dropWritesThatWorked(before: nil)
             text = "\(workload.title) cannot create pods, with \(workload.readiness)"
         } else {
             return nil
@@ -79,6 +82,26 @@ struct WorkloadFailure {
         } else {
             self.writes.removeAll { !authors.contains($0.agent) }
             if authors.count > 1 { doubt = doubt ?? "it is unknown whose write matters" }
+        }
+    }
+
+    /// The report's command rolls back all its writes, so it must not name a repair or a scale-up that came before the failure.
+    ///
+    /// - Parameter failure: nil if no pod was created.
+    private mutating func dropWritesThatWorked(before failure: PodFailure?) {
+        guard failure != .lostReadiness else { return }
+        // A container that takes a while to crash has not shown by its readiness that its template works.
+        let proof: Duration = failure?.isAtStart == false ? (workload.pods.flatMap(\.crashes).map(\.length).max() ?? .zero) + .seconds(5) : .zero
+        let own: [RecordedWrite] = writes.filter { $0.title == workload.title && $0.changesWhatPodsRun }
+        let first: RecordedWrite? = Array(zip(own, own.dropFirst())).last { earlier, later in
+            later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true && later.at - earlier.at >= proof
+        }?.1
+        // The pods that were ready have also read the ConfigMaps that were written before their template.
+        if let first, let proven = own.prefix(while: { $0.id != first.id }).last { writes.removeAll { $0.at <= proven.at && $0.at < first.at } }
+        if case .image = failure, writes.contains(where: workload.hasImage) {
+            writes = writes.filter(\.changesImage)
+        } else if failure != nil, failure != .unschedulable, writes.contains(where: \.changesWhatPodsRun) {
+            writes.removeAll { [workload] in $0.title == workload.title && $0.verb == .update && $0.observation?.aspects == [] }
         }
     }
 
@@ -101,7 +124,7 @@ struct WorkloadFailure {
         let others: [(key: String, value: Timestamp)] = workload.configMapChanges.filter { name, time in
             // The API server's time is in whole seconds, and later than the arrival of the write.
             let isOwn: Bool = writes.contains {
-                $0.kind == .configMap && $0.name == name && time >= $0.at + .seconds(-2) && time <= $0.at + .seconds(15)
+                $0.kind == .configMap && $0.name == name && time >= $0.at + .seconds(-2) && time <= $0.at + .seconds(4)
             }
             // An older change matters only if no write explains the failure, or if it came after them.
             let start: Timestamp =
@@ -113,6 +136,8 @@ struct WorkloadFailure {
 }
 
 extension RecordedWrite {
+    var changesImage: Bool { changes.contains { $0.path.hasSuffix("/image") } }
+
     fileprivate var changesWhatPodsRun: Bool {
         kind == .configMap || verb == .create || observation?.aspects.contains(.template) == true
     }

@@ -5,8 +5,6 @@ import KubeCore
 /// A Deployment, StatefulSet or DaemonSet at one moment.
 package struct WorkloadReading: Sendable {
     package static let kinds: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
-    /// A pod that restarted within this time before a write was already failing.
-    private static let recentRestart: Duration = .seconds(900)
 
     package let kind: TargetKind
     let object: JSONValue
@@ -15,6 +13,8 @@ package struct WorkloadReading: Sendable {
     package var selected: [PodView]?
     private(set) var configMapChanges: [String: Timestamp] = [:]
     private(set) var missingConfigMaps: [String] = []
+    /// The UIDs among `stalled` whose events show a lasting error.
+    private(set) var refused: Set<String> = []
 
     package init(_ kind: TargetKind, _ object: JSONValue) {
         self.kind = kind
@@ -68,7 +68,36 @@ package struct WorkloadReading: Sendable {
         isSettled && (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 >= desired
     }
 
-    var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") }
+    var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") || refused.contains(uid ?? "") }
+
+    /// The UIDs of the workload and of a pod, if only their events can tell why they make no progress.
+    package var stalled: [String] {
+        let lacksPods: Bool = kind != .deployment && selected != nil && pods.count < desired && pods.allSatisfy(\.isServing)
+        let waiting: PodView? = pods.first { pod in
+            pod.isActive && pod.isUnstarted && pod.spec["nodeName"] != nil
+        }
+        return [lacksPods ? uid : nil, waiting?.uid].compactMap(\.self)
+    }
+
+    /// A disk can take minutes to attach, so only a missing ConfigMap, Secret or key counts as a failed mount.
+    package mutating func note(events: [JSONValue], of uid: String) {
+        // The kubelet pulls images after it has mounted all volumes.
+        guard !events.contains(where: { $0["reason"] == "Pulling" }) else { return }
+        for event in events {
+            let isMissing: Bool = event["note"]?.stringValue?.contains(#/non-existent \w+ key|(configmap|secret) "\S+" not found/#) == true
+            if event["reason"] == "FailedCreate" || (event["reason"] == "FailedMount" && isMissing) { refused.insert(uid) }
+        }
+    }
+
+    /// The pods from before a time that were starting or had restarted then, and are ready now.
+    ///
+    /// - Parameter countsRestarts: false if earlier restarts can explain the failure.
+    func recovered(since start: Timestamp, countsRestarts: Bool) -> Int {
+        pods.count { pod in
+            pod.isServing && pod.createdAt ?? start < start
+                && (pod.crashes.isEmpty ? pod.readinessChangedAt ?? start >= start : countsRestarts && pod.wasRestarting(before: start))
+        }
+    }
 
     /// The digests of the pod spec and of the template's metadata, which a restart changes.
     var template: String {
@@ -134,6 +163,7 @@ package struct WorkloadReading: Sendable {
         workload.name = name
         workload.ready = ready
         workload.failing = unready
+        workload.isRolledOut = isRolledOut && ready > 0 ? true : nil
         workload.template = template
         return workload
     }
@@ -145,14 +175,14 @@ package struct WorkloadReading: Sendable {
         let start: Timestamp = time.withoutFraction
         let older: [PodView] = pods.filter { !$0.isFinished && $0.createdAt ?? start < start }
         let failing: Int = older.count { pod in
-            let hasRestarted: Bool = pod.crashes.contains { $0.at < start && start - $0.at < Self.recentRestart }
-            return !pod.isBeingDeleted && (hasRestarted || (!pod.isReady && pod.readinessChangedAt ?? start < start))
+            !pod.isBeingDeleted && (pod.wasRestarting(before: start) || (!pod.isReady && pod.readinessChangedAt ?? start < start))
         }
         var workload: ObservedWorkload = known ?? baseline
         if known == nil {
             // A restart can have replaced the older pods by now.
             workload.ready = older.isEmpty ? (wasAvailable(at: start) ? desired : ready) : older.count - failing
             workload.failing = cannotCreatePods ? unready : 0
+            workload.isRolledOut = nil
         }
         workload.failing = max(workload.failing, failing)
         workload.startSeconds = older.shortestStart ?? workload.startSeconds
@@ -169,6 +199,13 @@ extension TargetKind {
 
 extension ObservedWorkload {
     var title: String { "\(kind.name) \(name)" }
+}
+
+extension PodView {
+    /// Many containers restart once, because something that they need starts after them.
+    fileprivate func wasRestarting(before time: Timestamp) -> Bool {
+        crashes.contains { $0.restarts != 1 && $0.at < time && time - $0.at < .seconds(900) }
+    }
 }
 
 extension [PodView] {

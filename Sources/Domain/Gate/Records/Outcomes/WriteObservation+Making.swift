@@ -37,7 +37,7 @@ extension WriteObservation {
         workloads = [WorkloadReading(kind, object).baseline]
     }
 
-    /// For a deletion, which can be the first step of a change: a workload is created again, or a pod with a new ConfigMap.
+    /// For a deletion, which can be the first step of a change: a workload or a Service is created again, or a pod with a new ConfigMap.
     init?(deleting object: JSONValue, kind: TargetKind) {
         self.init()
         let pod = PodView(object)
@@ -51,6 +51,8 @@ extension WriteObservation {
             workload.failing = 1 - workload.ready
             workload.startSeconds = [pod].shortestStart
             workloads = [workload]
+        } else if kind == .service {
+            selector = object[path: "spec", "selector"].texts
         } else if kind != .configMap {
             return nil
         }

@@ -27,7 +27,7 @@ package struct WriteWatch: Sendable {
     package mutating func add(_ write: RecordedWrite) {
         guard write.observation?.result == .observing, !writes.contains(where: { $0.id == write.id }) else { return }
         if let before = write.observation?.workloads.first, before.title == write.title, before.failing == 0,
-            before.ready > 0
+            before.isRolledOut == true
         {
             for earlier in writes where earlier.title == write.title && write.at - earlier.at >= Self.clearingTime {
                 conclude(earlier, .noRegression, "its pods were ready until the next write")
@@ -36,7 +36,7 @@ package struct WriteWatch: Sendable {
         var watched: RecordedWrite = write
         // Only these are needed again, and the others can be large.
         watched.changes = write.changes.filter {
-            write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/")
+            write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/") || $0.path.contains("/ports")
         }
         watched.sealed = nil
         writes.insert(watched, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
@@ -190,6 +190,9 @@ package struct WriteWatch: Sendable {
     private mutating func finish(_ write: RecordedWrite, seeing readings: [String: WorkloadReading], at now: Timestamp)
     {
         guard now >= write.at + WriteObservation.time else { return }
+        if write.changesImage, failingSince[write.title] == nil, let reading = readings[write.title], reading.isSettled, !reading.hasImage(of: write) {
+            return conclude(write, .superseded, "its image was replaced since")
+        }
         let baselines: [ObservedWorkload] = write.observation?.workloads ?? []
         let unsettled: [ObservedWorkload] = baselines.filter {
             readings[$0.title]?.isSettled != true || failingSince[$0.title] != nil

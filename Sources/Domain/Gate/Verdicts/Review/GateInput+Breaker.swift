@@ -9,8 +9,9 @@ extension GateInput {
         for policy in policies { terms[policy.name] = policy.spec?.autonomy?.circuitBreaker }
         // A task could make the same change as a write, so both wait.
         let isHeld: Bool = changes.contains { decoded in
-            decoded.hasChanges && !decoded.change.kind.isOwn && decoded.change.through == nil
-                && !OwnChanges(decoded: decoded, request: request, context: context).isReversal
+            let own = OwnChanges(decoded: decoded, request: request, context: context)
+            return decoded.hasChanges && !decoded.change.kind.isOwn && decoded.change.through == nil
+                && !own.isReversal && !own.isReturn
         }
         return isHeld ? breakers.longest(under: terms, at: context.now) : nil
     }

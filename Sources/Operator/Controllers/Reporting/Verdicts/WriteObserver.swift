@@ -181,6 +181,9 @@ actor WriteObserver {
                         kind: .configMap, key: ObjectKey(namespace: namespace, name: name))
                     reading.note(configMap: try await context.client.get(reference), named: name)
                 }
+                for uid in reading.stalled {
+                    reading.note(events: try await context.client.events(regarding: uid, in: namespace), of: uid)
+                }
                 readings.append(reading)
             }
         }
