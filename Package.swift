@@ -250,7 +250,8 @@ let package = Package(
                 "InterlockAPI", "InterlockTestKit", "JSON", "KubeClient", "KubeCore", "KubeRuntime", "Programs",
                 "Providers", "SSHSignature",
                 arguments, log,
-            ], path: "Benchmarks", exclude: ["Twin", "leases.py", "record.py", "writes.py"], swiftSettings: settings),
+            ], path: "Benchmarks", exclude: ["Twin", "leases.py", "releases.py", "record.py", "writes.py"],
+            swiftSettings: settings),
         .executableTarget(
             name: "bench-twin", dependencies: ["InterlockAPI", "JSON", "KubeClient", "KubeCore", "KubeRuntime", log],
             path: "Benchmarks/Twin", swiftSettings: settings),

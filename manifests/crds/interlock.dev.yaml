@@ -15708,6 +15708,9 @@ spec:
                                 description: Pods that were missing, not ready or restarting.
                                 type: integer
                                 format: int64
+                              rolledOut:
+                                description: Whether all its pods were ready with the previous template.
+                                type: boolean
                               startSeconds:
                                 description: How long its pods had taken to become ready.
                                 type: integer

@@ -180,18 +180,45 @@ class GrantStory(EndStory):
             job["spec"]["template"]["spec"]["volumes"] = [volume]
         self.refused(lambda: self.agent.create(first), "(resources.requests.storage=1Gi), which its end deletes")
         self.write(lambda: self.agent.create(first))
+        spec["resources"]["requests"]["storage"] = "500Mi"
         self.passes(second)
+        bare = self.named("Pod", "bare")
+        bare["spec"]["volumes"] = [volume]
+        self.passes(bare)
+        claims = self.admin.collection("PersistentVolumeClaim", self.name)
+        until("each pod has its claim", lambda: len(self.admin.send("GET", claims)["items"]) == 3)
         ranks = self.named("StatefulSet", "ranks")
         ranks["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": spec}]
-        self.refused(lambda: self.agent.create(ranks), "ranks (metadata.name=data resources.requests.storage=1Gi)")
+        self.refused(lambda: self.agent.create(ranks), "ranks (metadata.name=data resources.requests.storage=500Mi)")
         until("the grant is revoked", self.revoked_at, every=2)
-        until("both Jobs have stopped", lambda: all(self.admin.get(job)["spec"]["suspend"] for job in (first, second)))
-        self.note = "one acceptance covered both Jobs"
+        until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
+        self.note = "one acceptance covered three workloads"
+
+    def slow_restart(self):
+        self.begin(gpus=1)
+        server = self.named("Deployment", "server")
+        server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
+        self.passes(server)
+
+        def find_live():
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server")]
+            running = [pod for pod in pods if pod["status"]["phase"] == "Running"]
+            return next((pod for pod in running if "deletionTimestamp" not in pod["metadata"]), None)
+
+        first = until("a pod runs", find_live)
+        patiently(lambda: self.agent.delete(first))
+        until("the grant counts both pods", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 2)
+        second = until("its replacement runs", find_live)
+        self.refused(lambda: self.agent.delete(second), "would have 3 GPUs")
+        patiently(lambda: self.agent.delete(server))
+        self.note = "only one replacement exceeded the grant"
 
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)
         self.begin(gpus=2)
         jobs = [self.named("Job", f"trial-{number}", gpus=2) for number in range(3)]
+        # The queue can start it before Interlock holds it, and its pod must then not stay.
+        jobs[2]["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
         for job in jobs:
             job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"], job["spec"]["suspend"] = "default", True
             self.passes(job)

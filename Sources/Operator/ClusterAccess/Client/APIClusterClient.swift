@@ -134,11 +134,20 @@ public struct APIClusterClient: ClusterClient {
     }
 
     public func delete(_ reference: ResourceReference, uid: String, resourceVersion: String?) async throws {
+        try await delete(reference, DeletePreconditions(uid: uid, resourceVersion: resourceVersion), within: nil)
+    }
+
+    public func delete(_ reference: ResourceReference, uid: String, gracePeriodSeconds: Int) async throws {
+        try await delete(reference, DeletePreconditions(uid: uid, resourceVersion: nil), within: gracePeriodSeconds)
+    }
+
+    private func delete(_ reference: ResourceReference, _ preconditions: DeletePreconditions, within seconds: Int?)
+        async throws
+    {
         do {
             try await client.delete(
                 reference.kind, namespace: reference.key.namespace, name: reference.key.name,
-                preconditions: DeletePreconditions(uid: uid, resourceVersion: resourceVersion),
-                propagationPolicy: .background)
+                preconditions: preconditions, propagationPolicy: .background, gracePeriodSeconds: seconds)
         } catch let error where error.isNotFound {
             return
         } catch {

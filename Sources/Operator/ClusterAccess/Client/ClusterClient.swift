@@ -38,6 +38,9 @@ public protocol ClusterClient: Sendable {
     /// Succeeds if the object does not exist.
     func delete(_ reference: ResourceReference, uid: String, resourceVersion: String?) async throws
 
+    /// The same with a shorter grace period than the object has.
+    func delete(_ reference: ResourceReference, uid: String, gracePeriodSeconds: Int) async throws
+
     /// Reads the objects of a kind in a namespace from the API server, and not from a cache.
     ///
     /// - Parameter labels: a label selector; nil for all objects.
@@ -61,6 +64,11 @@ extension ClusterClient {
     public func list(_ kind: ResourceKind, in namespace: String, labelled labels: String?) async throws -> [JSONValue] {
         throw Status(
             code: 405, reason: "MethodNotAllowed", message: "this client does not read lists of \(kind.plural)")
+    }
+
+    /// For clients that send no options: the object keeps its own grace period.
+    public func delete(_ reference: ResourceReference, uid: String, gracePeriodSeconds: Int) async throws {
+        try await delete(reference, uid: uid, resourceVersion: nil)
     }
 
     /// For clients that replace nothing: no default is known.

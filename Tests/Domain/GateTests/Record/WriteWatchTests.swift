@@ -361,15 +361,20 @@ struct WriteWatchTests {
         #expect(shop.reports.isEmpty && shop.results["w1"]?.result == .superseded)
     }
 
-    @Test("an earlier write shares a regression unless its pods were ready for longer than the failure takes",
-        arguments: [(10, 2, nil, false), (10, 0, nil, true), (60, 0, nil, true), (10, 2, 1, false), (10, 2, 20, true), (60, 2, 20, false)] as [(Int, Int, Int?, Bool)])
+    @Test(
+        "an earlier write shares a regression unless its pods were ready for longer than the failure takes",
+        arguments: [
+            (10, 2, nil, false), (10, 0, nil, true), (60, 0, nil, true), (10, 2, 1, false), (10, 2, 20, true),
+            (60, 2, 20, false),
+        ] as [(Int, Int, Int?, Bool)])
     func twoWrites(gap: Int, updated: Int, crashesAfter: Int?, isShared: Bool) {
         var shop = Shop()
         shop.write(["image": "web:2"])
         shop.updated = updated
         shop.pass(gap)
         shop.write(["image": "web:3"])
-        shop.pods.append(Self.pod(created: gap, crashesAfter.map { Self.crashed(at: gap + $0) } ?? Self.waiting("ImagePullBackOff")))
+        shop.pods.append(
+            Self.pod(created: gap, crashesAfter.map { Self.crashed(at: gap + $0) } ?? Self.waiting("ImagePullBackOff")))
         shop.pass(100)
         #expect(shop.reports.map(\.regression.writes) == [isShared ? ["w2", "w1"] : ["w2"]])
     }
@@ -387,7 +392,8 @@ struct WriteWatchTests {
     @Test("a pod that had restarted or was starting does not hide a bad image", arguments: [0, 1, 4])
     func unsteady(restarts: Int) {
         var shop = Shop()
-        let status: JSONValue = restarts == 0 ? [:] : Self.crashed(at: -9).merging(patch: ["restartCount": restarts.json])
+        let status: JSONValue =
+            restarts == 0 ? [:] : Self.crashed(at: -9).merging(patch: ["restartCount": restarts.json])
         shop.pods[1] = Self.pod(created: -20, ready: restarts == 0 ? nil : -5, status)
         shop.write(["image": "web:missing"])
         if restarts == 0 { shop.pods[1] = Self.pod(created: -20, ready: 5) }
@@ -396,15 +402,23 @@ struct WriteWatchTests {
         #expect(shop.results["w1"]?.result == .regressed)
     }
 
-    @Test("a failure that only an event shows is reported, and a slow disk is not", arguments: [
-        ("FailedCreate", "exceeded quota", true), ("FailedMount", "configmap references non-existent config key: a", true),
-        ("FailedMount", "secret \"db\" not found", true), ("FailedMount", "timed out waiting for the condition", false)])
+    @Test(
+        "a failure that only an event shows is reported, and a slow disk is not",
+        arguments: [
+            ("FailedCreate", "exceeded quota", true),
+            ("FailedMount", "configmap references non-existent config key: a", true),
+            ("FailedMount", "secret \"db\" not found", true),
+            ("FailedMount", "timed out waiting for the condition", false),
+        ])
     func event(reason: String, note: String, isReported: Bool) {
         var shop = Shop()
         if reason == "FailedCreate" { shop.kind = "StatefulSet" }
         shop.write(["args": ["--verbose"]])
-        let pending = Self.pod(Self.waiting("ContainerCreating"), ["metadata": ["uid": "p"], "status": ["phase": "Pending"]])
-        (shop.pods, shop.events) = (reason == "FailedCreate" ? [] : [pending], [["reason": reason.json, "note": note.json]])
+        let pending = Self.pod(
+            Self.waiting("ContainerCreating"), ["metadata": ["uid": "p"], "status": ["phase": "Pending"]])
+        (shop.pods, shop.events) = (
+            reason == "FailedCreate" ? [] : [pending], [["reason": reason.json, "note": note.json]]
+        )
         shop.pass(120)
         #expect(shop.reports.isEmpty != isReported)
     }
@@ -412,7 +426,8 @@ struct WriteWatchTests {
     @Test("a replaced Service or a renamed port can take the endpoints away", arguments: [true, false])
     func lostEndpoints(isReplaced: Bool) {
         var shop = Shop()
-        let service = WriteWorld.object("Service", ["spec": ["selector": ["app": "web"], "ports": [["port": 80, "targetPort": "http"]]]])
+        let service = WriteWorld.object(
+            "Service", ["spec": ["selector": ["app": "web"], "ports": [["port": 80, "targetPort": "http"]]]])
         shop.services = [ServiceReading(service)]
         shop.services[0].endpoints = isReplaced ? [] : [PodView(Self.old)]
         shop.container["ports"] = [["name": "http", "containerPort": 80]]

@@ -65,7 +65,8 @@ struct PodWorld {
     }
 
     mutating func addNode(
-        _ name: String, _ type: String, gpus: Int, labels: [String: String] = [:], createdAt: Timestamp? = nil
+        _ name: String, _ type: String, gpus: Int, labels: [String: String] = [:], createdAt: Timestamp? = nil,
+        taints: JSONValue = []
     ) {
         let all = labels.merging([
             "node.kubernetes.io/instance-type": type, "topology.kubernetes.io/region": "eu-west-1",
@@ -74,7 +75,7 @@ struct PodWorld {
         }
         let node: JSONValue = [
             "metadata": ["name": .string(name), "labels": all.json, "creationTimestamp": createdAt?.json ?? .null],
-            "status": ["capacity": ["nvidia.com/gpu": gpus.json]],
+            "spec": ["taints": taints], "status": ["capacity": ["nvidia.com/gpu": gpus.json]],
         ]
         workloads.set(ClusterNode(PackedJSON(node)), named: name, at: now)
     }

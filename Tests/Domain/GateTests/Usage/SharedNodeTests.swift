@@ -136,6 +136,22 @@ struct SharedNodeTests {
         #expect(grant.spent == .zero)
     }
 
+    @Test("a node that never loses its startup taint is assumed spend while its pod waits")
+    func unusableNode() {
+        var (world, grant) = (Self.world(), GrantStatus())
+        (grant.through, grant.countsNodes, grant.objects) = (world.now, true, ["uid": "Job/train"])
+        world.workloads.podsWatchedSince = world.now
+        world.run("one", PodWorld.pod(gpus: 1, Self.fleet), on: nil, owner: WorkloadID(.job, "train"))
+        world.addNode(
+            "auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: world.now,
+            taints: [["key": "example.com/driver", "effect": "NoSchedule"]])
+        for seconds in [605, 1_200, 1_800] {
+            world.now = world.now + .seconds(seconds)
+            grant = GrantMeter(grant, in: "shop", leases: [], Snapshot(world.context)).status
+        }
+        #expect(grant.assumed == Money(48) && grant.spent == .zero)
+    }
+
     private static func hourly(of pod: JSONValue, replicas: Int = 1, flavors: [JSONValue] = [], in world: PodWorld)
         -> Money?
     {

@@ -3,8 +3,8 @@ import KubeCore
 
 /// Autoscaled accelerator nodes that have never had a pod, and the pods for which they were probably launched.
 ///
-/// No autoscaler records its reason, so their cost is only assumed. A node is charged when it has left, because until then
-/// a pod can still arrive and pay for its start.
+/// No autoscaler records its reason, so their cost is only assumed. A node is charged once it has left or its launch time is over,
+/// because until then a pod can still arrive and pay for its start.
 struct UnusedNodes: Sendable {
     /// A pod for which the scheduler has found no node.
     struct Waiter: Sendable {
@@ -15,11 +15,12 @@ struct UnusedNodes: Sendable {
         var from: Timestamp
         var until: Timestamp?
 
-        fileprivate func mayHaveLaunched(_ node: ClusterNode) -> Bool {
+        fileprivate func mayHaveLaunched(_ known: KnownNode) -> Bool {
+            let node: ClusterNode = known.node
             let selection: NodeSelection = template.set.placement.selection
             return node.createdAt.map { from <= $0 && $0 <= (until ?? $0) + NodeTenants.launchTime } == true
                 && !selection.isTooLarge
-                && selection.tolerates(node.taints, requesting: Set(template.set.devices.resources.keys))
+                && selection.tolerates(known.taints, requesting: Set(template.set.devices.resources.keys))
                 && selection.terms.contains { $0.allSatisfy { $0.allows(node.labels[$0.key]) } }
         }
     }
@@ -45,8 +46,12 @@ struct UnusedNodes: Sendable {
 
     mutating func remove(_ node: KnownNode) {
         guard present.removeValue(forKey: node.node.name) != nil else { return }
-        let all: [Waiter] = pending.values.sorted { $0.from < $1.from } + waiters
-        if let cause = all.last(where: { $0.mayHaveLaunched(node.node) }) { gone.append((node, cause)) }
+        if let cause = cause(of: node) { gone.append((node, cause)) }
+    }
+
+    private func cause(of node: KnownNode) -> Waiter? {
+        waiters.last { $0.mayHaveLaunched(node) }
+            ?? pending.values.filter { $0.mayHaveLaunched(node) }.max { $0.from < $1.from }
     }
 
     mutating func forget(endedBefore time: Timestamp) {
@@ -55,21 +60,30 @@ struct UnusedNodes: Sendable {
         waiters.removeAll { ($0.until ?? time) + NodeTenants.launchTime < oldest }
     }
 
-    /// What each node costs in all that the pods of a namespace have launched in vain. `leftAt` is nil while it exists.
-    func costs(in namespace: String, prices: PriceTable, at now: Timestamp)
-        -> [(chain: [WorkloadID], leftAt: Timestamp?, cost: Money)]
+    /// For each node that the pods of a namespace have launched in vain: what to charge for a period, and what is left after it.
+    func costs(in namespace: String, during period: ClosedRange<Timestamp>, prices: PriceTable, at now: Timestamp)
+        -> [(chain: [WorkloadID], due: Money, later: Money)]
     {
-        let candidates: [KnownNode] = waiters.contains { $0.namespace == namespace } ? Array(present.values) : []
-        let existing: [(node: KnownNode, cause: Waiter)] = candidates.compactMap { known in
-            waiters.last { $0.mayHaveLaunched(known.node) }.map { (known, $0) }
+        let hasWaiters: Bool =
+            waiters.contains { $0.namespace == namespace } || pending.keys.contains { $0.namespace == namespace }
+        let existing: [(node: KnownNode, cause: Waiter)] = (hasWaiters ? present : [:]).values.compactMap { known in
+            cause(of: known).map { (known, $0) }
         }
         return (gone + existing).compactMap { known, cause in
             guard cause.namespace == namespace, let created = known.node.createdAt, let emptyTime = known.emptyTime,
                 let hourly = prices.hourly(ofWhole: known.node.machine)
             else { return nil }
-            let end: Timestamp = known.deletedAt ?? max(now, created + emptyTime)
-            let seconds: Int64 = min(end, created + NodeTenants.launchTime + emptyTime).second - created.second
-            return (cause.chain, known.deletedAt, hourly.scaled(by: max(0, seconds), over: 3_600))
+            let launched: Timestamp = created + NodeTenants.launchTime
+            let end: Timestamp = min(
+                known.deletedAt ?? max(now, created + emptyTime), max(launched, cause.until ?? now) + emptyTime)
+            func cost(until time: Timestamp) -> Money {
+                hourly.scaled(by: max(0, min(time, end).second - created.second), over: 3_600)
+            }
+            func charged(at time: Timestamp) -> Money {
+                time < min(known.deletedAt ?? launched, launched) ? .zero : cost(until: time)
+            }
+            let sum: Money = charged(at: period.upperBound)
+            return (cause.chain, sum - charged(at: period.lowerBound), cost(until: end) - sum)
         }
     }
 }

@@ -29,10 +29,13 @@ struct OwnChanges {
         guard change.targetUID != nil, change.after != nil, change.direct?.otherFields.isEmpty ?? true,
             change.before?["replicas"] == change.after?["replicas"]
         else { return false }
-        let moves: [[String]] = steps(of: .revert).map { ($0.name ?? "").split(separator: " ").map(String.init) }.filter { $0.count == 4 }
+        let moves: [[String]] = steps(of: .revert).map { ($0.name ?? "").split(separator: " ").map(String.init) }.filter
+        { $0.count == 4 }
         let (present, wanted) = (state(change.before), state(change.after))
         var reached: Set<String> = [present]
-        while let move = moves.first(where: { reached.contains($0[3]) && !reached.contains($0[2]) }) { reached.insert(move[2]) }
+        while let move = moves.first(where: { reached.contains($0[3]) && !reached.contains($0[2]) }) {
+            reached.insert(move[2])
+        }
         return wanted != present && reached.contains(wanted)
     }
 
@@ -40,7 +43,9 @@ struct OwnChanges {
     private func state(_ spec: JSONValue?) -> String {
         var content: JSONValue = WrittenContent.setting(restartTime: nil, in: ["spec": spec ?? [:]])
         content["spec"]?["replicas"] = nil
-        if content[path: "spec", "template", "metadata", "annotations"] == [:] { content["spec"]?["template"]?["metadata"]?["annotations"] = nil }
+        if content[path: "spec", "template", "metadata", "annotations"] == [:] {
+            content["spec"]?["template"]?["metadata"]?["annotations"] = nil
+        }
         return String(ContentDigest.sha256([.string(change.targetUID ?? ""), content]).suffix(24))
     }
 
@@ -90,7 +95,8 @@ struct OwnChanges {
         guard change.through == nil, change.operation != .delete, change.direct?.verb != .connect else { return nil }
         // An object has no UID yet when its task is admitted.
         guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
-        let inverse: String = key(of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
+        let inverse: String = key(
+            of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
         guard mayMeetBreaker else { return step(inverse) }
         // Otherwise the agent could go back to what has opened its circuit breaker.
         return isReturn ? nil : step("\(inverse) \(state(change.before)) \(state(change.after))")

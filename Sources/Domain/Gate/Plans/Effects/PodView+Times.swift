@@ -37,7 +37,10 @@ extension PodView {
             // The message can quote the command or the log.
             let cause: String =
                 end["reason"] == "OOMKilled" ? "OOMKilled" : "exit code \(end["exitCode"]?.integerValue ?? 0)"
-            return (time, container["restartCount"].podCount ?? 0, cause, time - (Self.time(end["startedAt"]) ?? createdAt ?? time))
+            return (
+                time, container["restartCount"].podCount ?? 0, cause,
+                time - (Self.time(end["startedAt"]) ?? createdAt ?? time)
+            )
         }
     }
 

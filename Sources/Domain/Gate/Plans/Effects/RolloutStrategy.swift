@@ -62,7 +62,7 @@ extension TargetChange {
     /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.
     var keepsOldPods: Bool {
         kind == .deployment && after?[path: "strategy", "type"] != "Recreate"
-            && PodView.template(in: before).spec["terminationGracePeriodSeconds"].podCount ?? 0 > GateContext.briefGrace
+            && PodView.template(in: before).spec["terminationGracePeriodSeconds"].podCount ?? 0 > LeavingPods.briefGrace
     }
 
     /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.

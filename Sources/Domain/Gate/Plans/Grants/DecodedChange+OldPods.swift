@@ -5,7 +5,7 @@ import KubeCore
 /// A spec does not show the pods of earlier specs, which take room in a grant for as long as they run.
 extension DecodedChange {
     /// The most room that the workload can take until its old pods are gone: the Jobs of a CronJob, or those that a rollout has
-    /// not replaced. `leavingGPUs` counts the pods that a deletion or a scale-down stops.
+    /// not replaced. `LeavingPods` counts the pods that a deletion or a scale-down stops.
     ///
     /// - Parameters:
     ///   - size: that of the new spec.

@@ -102,18 +102,15 @@ package struct GrantMeter: Sendable {
     private mutating func assumeUnusedNodes(
         of owners: Set<WorkloadID>, in namespace: String, through: Timestamp, _ context: GateContext
     ) {
-        for node in context.commitments.existing.unused.costs(in: namespace, prices: context.prices, at: context.now)
-        where node.leftAt.map({ $0 > status.through }) ?? true {
+        let unused: UnusedNodes = context.commitments.existing.unused
+        for node in unused.costs(
+            in: namespace, during: status.through...through, prices: context.prices, at: context.now)
+        {
             // The lease of a deleted workload can be forgotten before its node has even started.
             let isOwn: Bool = node.chain.contains {
                 owners.contains($0) || status.objects.values.contains("\($0.kind.name)/\($0.name)")
             }
-            guard isOwn else { continue }
-            if node.leftAt.map({ $0 <= through }) == true {
-                status.assumed = status.assumed + node.cost
-            } else {
-                unusedNodes = unusedNodes + node.cost
-            }
+            if isOwn { (status.assumed, unusedNodes) = (status.assumed + node.due, unusedNodes + node.later) }
         }
     }
 

@@ -17,6 +17,7 @@ struct GrantRoom {
     private(set) var used: LeasedSize = LeasedSize()
     /// A task runs its Jobs one at a time, so only the largest counts. The key nil stands for the task that is being planned.
     private var largestJobs: [String?: LeasedSize] = [:]
+    private let leaving: LeavingPods
     private let terms: Grant
     private let leases: [WorkloadLease]
     private let namespace: String
@@ -29,7 +30,8 @@ struct GrantRoom {
         let own: [Int] = leases.indices.filter { leases[$0].grant == grant.id && leases[$0].endedAt == nil }
         let seen: [WorkloadID: NamespaceSums.Workload]? =
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
-        used.gpus = context.leavingGPUs(of: leases.filter { $0.grant == grant.id }, under: terms, in: namespace)
+        leaving = LeavingPods(of: leases.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context)
+        used.gpus = leaving.gpus
         for place in own {
             let lease: WorkloadLease = leases[place]
             if lease.isHeld == true || (lease.isQueued == true && seen != nil && seen?[lease.id]?.hasPods != true) {
@@ -56,6 +58,12 @@ struct GrantRoom {
 
     /// Adds the next change of a request; nil if that takes no room.
     mutating func add(_ decoded: DecodedChange, _ kinds: WorkloadKinds) -> Fit? {
+        // The first replacement may exceed the size, so that an agent can restart a pod that hangs in a full grant.
+        if decoded.change.state.isGranted, leaving.gpus > 0, used.gpus > terms.gpus, decoded.restartedGPUs > 0 {
+            return Fit(excess: [
+                ("GPUs", used.gpus + (decoded.change.mostReplicas == nil ? decoded.restartedGPUs : 0), terms.gpus)
+            ])
+        }
         guard decoded.change.state.isGranted, decoded.change.state.lease != nil,
             let size = LeasedSize(of: decoded, kinds)
         else { return nil }
@@ -73,8 +81,11 @@ struct GrantRoom {
             return excess(of: used, over: before)
         }
         let own: LeasedSize? = started.first { isReplaced(leases[$0], by: change.change) }.flatMap { leases[$0].size }
-        let others: LeasedSize = used.combined(with: own, by: -)
+        let shift: Int = leaving.shift(by: change.change, growth: size.gpus - (own?.gpus ?? 0))
+        var others: LeasedSize = used.combined(with: own, by: -)
+        others.gpus += min(0, shift)
         used = others.combined(with: change.peak(at: size, after: own), by: +)
+        used.gpus += max(0, shift)
         let passing: [Excess] = excess(of: used, over: before)
         // A person can accept a rollout beyond the ceiling, which must not become room for a larger spec.
         if own?.oldPodMilliGPUs != nil { before.gpus = others.gpus + (change.workload?.most.before.gpus ?? 0) }

@@ -25,21 +25,18 @@ package struct GrantedFields {
             if accepted.contains(value) || accepted.contains(value.replacing(GrantedFields.readOnly, with: "")) {
                 return true
             }
-            return Self.ceilings.contains { ceiling in
-                guard let amount = Self.amount(in: value, ceiling) else { return false }
-                return accepted.compactMap { Self.amount(in: $0, ceiling) }.contains { $0 >= amount }
-            }
+            guard let own = Self.ceiling(in: value) else { return false }
+            return accepted.compactMap(Self.ceiling).contains { $0.rest == own.rest && $0.amount >= own.amount }
         }
 
-        /// The words around the amounts that also cover smaller ones.
-        private static let ceilings: [(before: String, after: String)] = [
-            ("PersistentVolumeClaim resources.requests.storage=", ""), ("", GrantedFields.duringRollout),
-        ]
-
-        /// Nil for any other value. An amount that cannot be read covers only itself.
-        private static func amount(in value: String, _ words: (before: String, after: String)) -> Quantity? {
-            guard value.hasPrefix(words.before), value.hasSuffix(words.after) else { return nil }
-            return try? Quantity(parsing: String(value.dropFirst(words.before.count).dropLast(words.after.count)))
+        /// An amount that also covers smaller ones, and the words around it. One that cannot be read covers only itself.
+        private static func ceiling(in value: String) -> (amount: Quantity, rest: String)? {
+            let text: Substring? =
+                value.hasSuffix(GrantedFields.duringRollout)
+                ? value.dropLast(GrantedFields.duringRollout.count)
+                : value.firstMatch(of: #/[ (]resources\.requests\.storage=([\w.]+)/#)?.1
+            guard let text, let amount = try? Quantity(parsing: String(text)) else { return nil }
+            return (amount, String(value[..<text.startIndex] + value[text.endIndex...]))
         }
     }
 

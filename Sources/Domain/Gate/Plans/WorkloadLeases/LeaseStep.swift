@@ -11,6 +11,7 @@ package struct LeaseStep: Sendable {
         case suspend(job: JSONValue)
         case scaleToZero(replicaSet: JSONValue)
         case delete(pod: JSONValue)
+        case shortenGrace(ofPod: JSONValue)
         /// For a Workload of Kueue.
         case setActive(JSONValue, Bool)
     }
@@ -216,9 +217,13 @@ package struct LeaseStep: Sendable {
 
     /// The message is set once a reading shows that Kueue cannot start it.
     private mutating func keepInQueue(_ pods: LeasedPods) {
-        writes = pods.activeInQueue.map { .setActive($0, false) }
+        // Kueue can start a workload before Interlock has deactivated it.
+        writes =
+            pods.activeInQueue.map { .setActive($0, false) } + pods.falseStarts.map { .shortenGrace(ofPod: $0.object) }
         let isKnownToKueue: Bool = !pods.queued.isEmpty || now - (lease.from ?? now) > WorkloadList.writeTime
-        lease.message = writes.isEmpty && isKnownToKueue ? "it waits until its grant has room for it" : nil
+        lease.message =
+            writes.isEmpty && isKnownToKueue && pods.pods.allSatisfy(\.isBeingDeleted)
+            ? "it waits until its grant has room for it" : nil
     }
 
     /// Activates what Interlock had deactivated. The flag stays until a reading shows that.
@@ -228,6 +233,8 @@ package struct LeaseStep: Sendable {
         writes = own.filter { $0[path: "metadata", "annotations", InterlockKey.deactivated] != nil }.map {
             .setActive($0, true)
         }
+        // Kueue suspends a resumed Job once more, until it has quota.
+        if lease.grant != nil, !own.isEmpty { writes += pods.falseStarts.map { .shortenGrace(ofPod: $0.object) } }
         if writes.isEmpty { lease.isResumed = nil }
     }
 

@@ -75,6 +75,15 @@ struct LeasedPods {
 
     var activeInQueue: [JSONValue] { queued.filter { $0[path: "spec", "active"] != false } }
 
+    /// The terminating pods that were stopped within seconds of their creation, and so have no work to save in their grace period.
+    var falseStarts: [PodView] {
+        pods.filter { pod in
+            let grace: Int = pod.object.number(at: "metadata", "deletionGracePeriodSeconds")
+            guard grace > 1, let deadline = pod.deadline, let created = pod.createdAt else { return false }
+            return deadline - created <= .seconds(grace + 20)
+        }
+    }
+
     var isRequeuedByPerson: Bool { queued.contains(where: \.isRequeuedByPerson) }
 
     /// An autoscaler changes the replicas at any time, so it is unknown whether a person has raised or lowered them.
@@ -129,8 +138,15 @@ struct LeasedPods {
     /// The surplus pods that Interlock deletes itself, and why it leaves others.
     var removal: (pods: [PodView], obstacle: String?) {
         let running: [PodView] = surplus.filter { $0.deadline == nil }
+        let volumes: [JSONValue] = lease.grant == nil ? [] : live[path: "spec", "volumes"]?.arrayValue ?? []
+        let accepted: [String] = volumes.filter { $0["ephemeral"] != nil }.map {
+            "\(lease.name)-\($0["name"]?.stringValue ?? "")"
+        }
         let owned: JSONValue? = surroundings.claims.first { claim in
-            claim[path: "metadata", "ownerReferences"]?.arrayValue?.map { $0["uid"] } == [.string(live.objectUID)]
+            !accepted.contains(claim.objectName)
+                && claim[path: "metadata", "ownerReferences"]?.arrayValue?.map { $0["uid"] } == [
+                    .string(live.objectUID)
+                ]
         }
         if let owned, !running.isEmpty {
             return ([], "deleting it would delete PersistentVolumeClaim \(owned.objectName), which it owns")

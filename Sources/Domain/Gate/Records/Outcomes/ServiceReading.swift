@@ -15,7 +15,9 @@ package struct ServiceReading: Sendable {
     private var name: String { object[path: "metadata", "name"]?.stringValue ?? "" }
     private var selector: [String: String] { object[path: "spec", "selector"].texts }
 
-    private var targetPorts: [JSONValue] { object[path: "spec", "ports"]?.arrayValue?.compactMap { $0["targetPort"] } ?? [] }
+    private var targetPorts: [JSONValue] {
+        object[path: "spec", "ports"]?.arrayValue?.compactMap { $0["targetPort"] } ?? []
+    }
 
     /// Nil if it has no selector.
     package var labelQuery: String? { WorkloadReading.query(for: object[path: "spec", "selector"]) }
@@ -29,7 +31,8 @@ package struct ServiceReading: Sendable {
 
     func isAffected(by write: RecordedWrite) -> Bool {
         guard write.kind != .service else { return write.name == name && Self.canBeAffected(by: write) }
-        return targetPorts.contains(where: Self.removedPorts(of: write).contains) || Self.previousLabels(of: write).contains { $0.value != nil && selector[$0.key] == $0.value }
+        return targetPorts.contains(where: Self.removedPorts(of: write).contains)
+            || Self.previousLabels(of: write).contains { $0.value != nil && selector[$0.key] == $0.value }
     }
 
     /// What the write has taken from it, as a sentence; nil if nothing is known to be wrong.
@@ -39,7 +42,9 @@ package struct ServiceReading: Sendable {
         for (key, value) in Self.previousLabels(of: write) { labels[key] = value }
         guard write.kind == .service || LabelSelector(matchLabels: selector).matches(labels) else { return nil }
         guard endpoints.isEmpty else { return missingPort(after: write) }
-        let hadEndpoints: Bool = write.kind != .service || write.verb == .delete || write.changes.contains { $0.path.hasPrefix("/spec/selector") }
+        let hadEndpoints: Bool =
+            write.kind != .service || write.verb == .delete
+            || write.changes.contains { $0.path.hasPrefix("/spec/selector") }
         return hadEndpoints ? "Service \(name) selects no ready pod" : nil
     }
 
@@ -51,7 +56,9 @@ package struct ServiceReading: Sendable {
 
     /// The names of the container ports that a write to a workload has renamed or removed.
     private static func removedPorts(of write: RecordedWrite) -> [JSONValue] {
-        write.changes.filter { $0.path.contains("/ports/") }.compactMap { $0.path.hasSuffix("/name") ? $0.from : $0.from?["name"] }
+        write.changes.filter { $0.path.contains("/ports/") }.compactMap {
+            $0.path.hasSuffix("/name") ? $0.from : $0.from?["name"]
+        }
     }
 
     /// A port number proves nothing, because pods need not declare their ports.
@@ -60,7 +67,10 @@ package struct ServiceReading: Sendable {
         let written: [JSONValue] = write.changes.compactMap {
             $0.path.hasSuffix("/targetPort") ? $0.to : $0.to?["targetPort"]
         }
-        let targets: [JSONValue] = write.verb == .delete ? targetPorts : targetPorts.filter((write.kind == .service ? written : Self.removedPorts(of: write)).contains)
+        let targets: [JSONValue] =
+            write.verb == .delete
+            ? targetPorts
+            : targetPorts.filter((write.kind == .service ? written : Self.removedPorts(of: write)).contains)
         return targets.first { $0.stringValue != nil && !declared.contains($0) }.map {
             "Service \(name) targets the port \($0.text()), which none of its pods has"
         }

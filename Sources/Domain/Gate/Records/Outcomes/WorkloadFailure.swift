@@ -69,8 +69,8 @@ struct WorkloadFailure {
             workload.hasSpec(of: left)
         {
             self.writes = own
-            dropWritesThatWorked(before: nil)
             text = "\(workload.title) cannot create pods, with \(workload.readiness)"
+            dropWritesThatWorked(before: nil)
         } else {
             return nil
         }
@@ -91,17 +91,24 @@ struct WorkloadFailure {
     private mutating func dropWritesThatWorked(before failure: PodFailure?) {
         guard failure != .lostReadiness else { return }
         // A container that takes a while to crash has not shown by its readiness that its template works.
-        let proof: Duration = failure?.isAtStart == false ? (workload.pods.flatMap(\.crashes).map(\.length).max() ?? .zero) + .seconds(5) : .zero
+        let proof: Duration =
+            failure?.isAtStart == false
+            ? (workload.pods.flatMap(\.crashes).map(\.length).max() ?? .zero) + .seconds(5) : .zero
         let own: [RecordedWrite] = writes.filter { $0.title == workload.title && $0.changesWhatPodsRun }
         let first: RecordedWrite? = Array(zip(own, own.dropFirst())).last { earlier, later in
-            later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true && later.at - earlier.at >= proof
+            later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true
+                && later.at - earlier.at >= proof
         }?.1
         // The pods that were ready have also read the ConfigMaps that were written before their template.
-        if let first, let proven = own.prefix(while: { $0.id != first.id }).last { writes.removeAll { $0.at <= proven.at && $0.at < first.at } }
+        if let first, let proven = own.prefix(while: { $0.id != first.id }).last {
+            writes.removeAll { $0.at <= proven.at && $0.at < first.at }
+        }
         if case .image = failure, writes.contains(where: workload.hasImage) {
             writes = writes.filter(\.changesImage)
         } else if failure != nil, failure != .unschedulable, writes.contains(where: \.changesWhatPodsRun) {
-            writes.removeAll { [workload] in $0.title == workload.title && $0.verb == .update && $0.observation?.aspects == [] }
+            writes.removeAll { [workload] in
+                $0.title == workload.title && $0.verb == .update && $0.observation?.aspects == []
+            }
         }
     }
 

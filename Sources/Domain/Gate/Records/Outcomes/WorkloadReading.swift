@@ -72,7 +72,8 @@ package struct WorkloadReading: Sendable {
 
     /// The UIDs of the workload and of a pod, if only their events can tell why they make no progress.
     package var stalled: [String] {
-        let lacksPods: Bool = kind != .deployment && selected != nil && pods.count < desired && pods.allSatisfy(\.isServing)
+        let lacksPods: Bool =
+            kind != .deployment && selected != nil && pods.count < desired && pods.allSatisfy(\.isServing)
         let waiting: PodView? = pods.first { pod in
             pod.isActive && pod.isUnstarted && pod.spec["nodeName"] != nil
         }
@@ -84,8 +85,12 @@ package struct WorkloadReading: Sendable {
         // The kubelet pulls images after it has mounted all volumes.
         guard !events.contains(where: { $0["reason"] == "Pulling" }) else { return }
         for event in events {
-            let isMissing: Bool = event["note"]?.stringValue?.contains(#/non-existent \w+ key|(configmap|secret) "\S+" not found/#) == true
-            if event["reason"] == "FailedCreate" || (event["reason"] == "FailedMount" && isMissing) { refused.insert(uid) }
+            let isMissing: Bool =
+                event["note"]?.stringValue?.contains(#/non-existent \w+ key|(configmap|secret) "\S+" not found/#)
+                == true
+            if event["reason"] == "FailedCreate" || (event["reason"] == "FailedMount" && isMissing) {
+                refused.insert(uid)
+            }
         }
     }
 
@@ -95,7 +100,8 @@ package struct WorkloadReading: Sendable {
     func recovered(since start: Timestamp, countsRestarts: Bool) -> Int {
         pods.count { pod in
             pod.isServing && pod.createdAt ?? start < start
-                && (pod.crashes.isEmpty ? pod.readinessChangedAt ?? start >= start : countsRestarts && pod.wasRestarting(before: start))
+                && (pod.crashes.isEmpty
+                    ? pod.readinessChangedAt ?? start >= start : countsRestarts && pod.wasRestarting(before: start))
         }
     }
 
@@ -175,7 +181,8 @@ package struct WorkloadReading: Sendable {
         let start: Timestamp = time.withoutFraction
         let older: [PodView] = pods.filter { !$0.isFinished && $0.createdAt ?? start < start }
         let failing: Int = older.count { pod in
-            !pod.isBeingDeleted && (pod.wasRestarting(before: start) || (!pod.isReady && pod.readinessChangedAt ?? start < start))
+            !pod.isBeingDeleted
+                && (pod.wasRestarting(before: start) || (!pod.isReady && pod.readinessChangedAt ?? start < start))
         }
         var workload: ObservedWorkload = known ?? baseline
         if known == nil {

@@ -36,7 +36,8 @@ package struct WriteWatch: Sendable {
         var watched: RecordedWrite = write
         // Only these are needed again, and the others can be large.
         watched.changes = write.changes.filter {
-            write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/") || $0.path.contains("/ports")
+            write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/")
+                || $0.path.contains("/ports")
         }
         watched.sealed = nil
         writes.insert(watched, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
@@ -190,7 +191,9 @@ package struct WriteWatch: Sendable {
     private mutating func finish(_ write: RecordedWrite, seeing readings: [String: WorkloadReading], at now: Timestamp)
     {
         guard now >= write.at + WriteObservation.time else { return }
-        if write.changesImage, failingSince[write.title] == nil, let reading = readings[write.title], reading.isSettled, !reading.hasImage(of: write) {
+        if write.changesImage, failingSince[write.title] == nil, let reading = readings[write.title], reading.isSettled,
+            !reading.hasImage(of: write)
+        {
             return conclude(write, .superseded, "its image was replaced since")
         }
         let baselines: [ObservedWorkload] = write.observation?.workloads ?? []

@@ -138,6 +138,9 @@ struct WorkloadEnder: Sendable {
             // Somebody may have adopted or kept a bare pod since it was read.
             let version: String? = lease.kind == .pod ? pod[path: "metadata", "resourceVersion"]?.stringValue : nil
             try await client.delete(reference(.pod, pod), uid: uid(pod).stringValue ?? "", resourceVersion: version)
+        case .shortenGrace(let pod):
+            // With zero, the API server would remove the pod while its containers still run.
+            try await client.delete(reference(.pod, pod), uid: uid(pod).stringValue ?? "", gracePeriodSeconds: 1)
         case .setActive(let queued, let isActive):
             guard let kind = try await reader.queuedWorkloadKind() else { return }
             let metadata: JSONValue = [
@@ -169,7 +172,7 @@ extension LeaseStep.Write {
         case .patch: "patch it"
         case .suspend: "suspend its Jobs"
         case .scaleToZero: "scale its ReplicaSets down"
-        case .delete: "delete its pods"
+        case .delete, .shortenGrace: "delete its pods"
         case .setActive: "patch its Workload in Kueue"
         }
     }
