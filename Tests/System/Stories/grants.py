@@ -242,6 +242,19 @@ class GrantStory(EndStory):
         until("the second Job has its turn", lambda: is_alone(1))
         self.revoke(size=1)
 
+    def requeued(self):
+        self.world.kueue.add_default_queue(self.name)
+        self.begin(gpus=1)
+        job = self.named("Job", "train")
+        job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"], job["spec"]["suspend"] = "default", True
+        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
+        self.passes(job)
+        until("the grant counts the Job", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 1)
+        patiently(lambda: self.agent.delete(job))
+        self.passes(job)
+        until("the new Job waits", lambda: self.status(self.grant)["grant"].get("queued") == self.pods() == 1)
+        self.note = "the new Job waited for the pod of the old one"
+
     def one_action(self):
         self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"allow": [{"kinds": ["Deployment.apps"]}]}})
         self.work, self.size = self.workload("Deployment", size=1, gpus=0), 1

@@ -34,7 +34,9 @@ package struct GrantMeter: Sendable {
         measured = earlier.spent
         let now: Timestamp = context.now.withoutFraction
         let room = GrantRoom(of: earlier, in: namespace, leases, context)
-        (status.gpus, status.queued) = (room.used.gpus, room.waiting.isEmpty ? nil : room.waiting.count)
+        (status.gpus, status.queued) = (
+            room.used.gpus - room.leaving.gpus, room.waiting.isEmpty ? nil : room.waiting.count
+        )
         guard context.unread(forPodsIn: { $0 == namespace }).isEmpty,
             let watchedSince = context.commitments.existing.podsWatchedSince
         else { return }
@@ -81,7 +83,7 @@ package struct GrantMeter: Sendable {
         }
         if earlier.countsNodes == true { assumeUnusedNodes(of: owners, in: namespace, through: through, context) }
         // A person's autoscaler can add more than was admitted. The pods of an ended workload are about to go.
-        if status.gpus > 0 { status.gpus = max(status.gpus, Accelerators.gpus(inUnits: present.gpuUnits)) }
+        if room.used.gpus > 0 { status.gpus = max(status.gpus, Accelerators.gpus(inUnits: present.gpuUnits)) }
         // Pods that were deleted while no controller watched may have run until it did.
         let gap: Int64 = max(0, min(watchedSince, now).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)

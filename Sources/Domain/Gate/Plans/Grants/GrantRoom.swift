@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// What the workloads of a grant take of its ceilings.
@@ -17,7 +18,7 @@ struct GrantRoom {
     private(set) var used: LeasedSize = LeasedSize()
     /// A task runs its Jobs one at a time, so only the largest counts. The key nil stands for the task that is being planned.
     private var largestJobs: [String?: LeasedSize] = [:]
-    private let leaving: LeavingPods
+    let leaving: LeavingPods
     private let terms: Grant
     private let leases: [WorkloadLease]
     private let namespace: String
@@ -34,7 +35,11 @@ struct GrantRoom {
         used.gpus = leaving.gpus
         for place in own {
             let lease: WorkloadLease = leases[place]
-            if lease.isHeld == true || (lease.isQueued == true && seen != nil && seen?[lease.id]?.hasPods != true) {
+            // Until a workload has been read, the pods with its name can be those of the one that it replaces.
+            let hasPods: Bool =
+                seen?[lease.id]?.hasPods == true
+                && (lease.from != nil || !leases[..<place].contains { $0.id == lease.id && $0.grant == grant.id })
+            if lease.isHeld == true || (lease.isQueued == true && seen != nil && !hasPods) {
                 waiting.append(place)
             } else {
                 started.append(place)
@@ -61,7 +66,10 @@ struct GrantRoom {
         // The first replacement may exceed the size, so that an agent can restart a pod that hangs in a full grant.
         if decoded.change.state.isGranted, leaving.gpus > 0, used.gpus > terms.gpus, decoded.restartedGPUs > 0 {
             return Fit(excess: [
-                ("GPUs", used.gpus + (decoded.change.mostReplicas == nil ? decoded.restartedGPUs : 0), terms.gpus)
+                (
+                    "GPUs", used.gpus + (decoded.change.before?["replicas"] == nil ? decoded.restartedGPUs : 0),
+                    terms.gpus
+                )
             ])
         }
         guard decoded.change.state.isGranted, decoded.change.state.lease != nil,

@@ -66,7 +66,10 @@ struct LeavingPods {
 extension DecodedChange {
     /// The GPUs of the pods that it can start without changing the size of their workload.
     var restartedGPUs: Int {
-        guard let size = workload?.most.before, change.before != nil, change.through == nil else { return 0 }
+        guard let size = workload?.most.before, change.before != nil else { return 0 }
+        if change.through != nil {
+            return change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max ? size.gpus : 0
+        }
         if change.operation == .delete {
             let isReplaced: Bool =
                 change.kind == .pod && change.state.owner != nil && change.state.owner != .statefulSet

@@ -37,6 +37,9 @@ extension DecodedChange {
             if change.direct?.verb == .connect {
                 return "gives access to \(kindWithArticle), where Interlock cannot see what is done"
             }
+            if grantGaps.contains(where: { $0.value != nil }) {
+                return "has values that no approver has accepted for its grant"
+            }
             if let action = onlyAction, action.operation != nil, action != .scale {
                 return "is the action \(action.rawValue), which no policy lists for this kind in spec.allow"
             }
