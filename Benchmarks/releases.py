@@ -7,6 +7,7 @@ import base64
 import gzip
 import json
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -14,7 +15,7 @@ from typing import Any
 from leases import Agent, deployment, installed, main, report, run
 
 SECRETS = "/api/v1/namespaces/{}/secrets"
-SIZES, ROUNDS = (20, 500), 30
+SIZES, ROUNDS, BURST = (20, 500), 30, 1_000
 
 
 def record(release: Any) -> Any:
@@ -40,6 +41,11 @@ def install(namespace: str, size: int, chart: Path) -> Any:
     run("helm", "install", "shop", chart, "-n", namespace)
     stored = run("kubectl", "get", "secret/sh.helm.release.v1.shop.v1", "-n", namespace, "-ojsonpath={.data.release}")
     return json.loads(gzip.decompress(base64.b64decode(base64.b64decode(stored))))
+
+
+def peak_memory(process: int) -> str:
+    kibibytes = Path(f"/proc/{process}/status").read_text().split("VmHWM:")[1].split()[0]
+    return f"peak memory: {int(kibibytes) * 1024 / 1e6:.0f} MB"
 
 
 def releases(program: str, folder: Path, port: int) -> None:
@@ -70,8 +76,13 @@ def releases(program: str, folder: Path, port: int) -> None:
                 while not all(answer.done() for answer in sent):
                     beside.append(agents[1].scale())
             report(f"beside {len([answer.result() for answer in sent])} records of {megabytes} MB", beside)
-        peak = Path(f"/proc/{process}/status").read_text().split("VmHWM:")[1].split()[0]
-        print(f"peak memory: {int(peak) * 1024 / 1e6:.0f} MB")
+        print(peak_memory(process))
+        maps = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"map-{n}"}} for n in range(BURST)]
+        chart, name = folder / agents[0].name, agents[0].name
+        (chart / "templates/all.yaml").write_text("\n---\n".join(map(json.dumps, maps)))
+        start = time.monotonic()
+        run("helm", "install", "maps", chart, "-n", name, "--kube-as-user", name, "--kube-as-group", "ai-agents")
+        print(f"an installation of {BURST} objects: {time.monotonic() - start:.1f} s; {peak_memory(process)}")
 
 
 if __name__ == "__main__":

@@ -21,6 +21,8 @@ final class WriteEndpoint: Sendable {
     private static let answerHeader: String = "Interlock-Answer"
     /// `timeoutSeconds` of the webhook. The agent never sees a later answer.
     private static let timeout: Duration = .seconds(15)
+    /// An audited write passes after this time, because in a burst the API server has started its timeout seconds before a review arrives.
+    private static let auditTimeout: Duration = .seconds(6)
     /// How long a stopping leader waits for the outcome of the writes that it has let through.
     private static let drainLimit: Duration = .seconds(5)
 
@@ -131,6 +133,7 @@ final class WriteEndpoint: Sendable {
         let lead = leadership?.admitting
         guard leadership == nil || lead != nil, beginJudging() else { return nil }
         defer { state.withLock { $0.judging -= 1 } }
+        let start: ContinuousClock.Instant = .now
         guard await proofs.take(review.digest) else {
             return undecided(
                 review,
@@ -144,8 +147,10 @@ final class WriteEndpoint: Sendable {
         }
         let judge = judge(through: lead?.client)
         // After its timeout, the API server tells the agent neither why nor what to do, and fails even an audited write.
+        let limit: Duration =
+            review.isOnlyAudited(in: services.context.cluster) ? Self.auditTimeout : Self.timeout - .seconds(1)
         let answer: WriteAnswer? =
-            await Waiting.atMost(Self.timeout - .seconds(1)) { () -> WriteAnswer? in
+            await Waiting.atMost(max(.zero, limit - (.now - start))) { () -> WriteAnswer? in
                 guard let lead else { return await judge.answer(review) }
                 return try? await lead.term.perform { await judge.answer(review) }
             } ?? undecided(review, because: "the API server has not answered the controller's requests in time")

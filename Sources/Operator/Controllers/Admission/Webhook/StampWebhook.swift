@@ -158,9 +158,13 @@ public final class StampWebhook: Service {
         }
     }
 
+    /// Helm sends all objects of a kind at once. An API server has up to 600 writes under way, each with two calls.
+    package static let mostConnections: Int = 2_048
+
     private func listen(with certificate: WebhookCertificate) async throws -> Listener {
         // A review contains the object twice, and the API server accepts objects of up to 3 MiB.
-        let limits = HTTPServer.Limits(maximumBodyBytes: 7 << 20, maximumConnections: 512, shutdownTimeout: .seconds(2))
+        let limits = HTTPServer.Limits(
+            maximumBodyBytes: 7 << 20, maximumConnections: Self.mostConnections, shutdownTimeout: .seconds(2))
         let server = HTTPServer(
             configuration: .init(host: address.host, port: address.port, tls: certificate.tls, limits: limits)
         ) { [writes] request in

@@ -80,6 +80,7 @@ struct ControllerCommand: AsyncParsableCommand {
             throw CommandExit.error("--admission-grace must be between 1 and 600 seconds")
         }
         Allocator.limitRetainedMemory()
+        OpenFiles.raiseLimit()
         let telemetry = telemetryOptions.start(version: InterlockVersion.text)
         let logger = Logger(label: "interlock")
         var configuration = try connection.clientConfiguration()
@@ -98,7 +99,10 @@ struct ControllerCommand: AsyncParsableCommand {
             sink: APIEventSink(client), controller: "interlock.dev/controller", instance: Self.hostName,
             logger: logger, metrics: telemetry.registry)
         // A forwarded review keeps its connection until its proof has arrived, so the proof must not wait for one.
-        let peers = HTTPClient(configuration: .init(maximumConnectionsPerHost: 256, maximumRequestsPerHost: 256))
+        let peers = HTTPClient(
+            configuration: .init(
+                maximumConnectionsPerHost: StampWebhook.mostConnections,
+                maximumRequestsPerHost: StampWebhook.mostConnections))
         let stamps = try webhook.settings(isInPod: connection.isInPod).map { folder, host, port in
             controller.webhook(
                 folder: folder, host: host, port: port, namespace: namespace(of: configuration), events: recorder,
