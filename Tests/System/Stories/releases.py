@@ -26,15 +26,18 @@ class ReleaseStory(Team):
 
     def render(self, tag, verb):
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
-        self.role["rules"][0]["verbs"] = [verb]
-        secret = make("Secret", "db", self.name, stringData={"password": str(tag), verb: "1"})
+        self.role["rules"][0].update(verbs=[verb], resourceNames=[])
+        secret = make("Secret", "db", self.name, stringData={"password": str(tag), verb: "1", "unset": None})
         # Helm waits until a Job has finished, which no simulated pod does, so this hook is a suspended CronJob.
         migration = self.workload("CronJob", "migration", size=1, gpus=0)
         migration["metadata"]["annotations"], migration["spec"]["suspend"] = self.hook["metadata"]["annotations"], True
         container = migration["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]
         container.update(image=f"example.com/migration:{tag}", envFrom=[{"secretRef": {"name": "db"}}])
-        for item in self.web, self.role, self.hook, secret, migration:
-            (self.chart / f"templates/{item['kind']}.yaml").write_text(json.dumps(item))
+        container["env"] = [{"name": "VERSION", "value": str(tag)}]
+        migration["metadata"]["name"] += "-{{.Release.Revision}}"
+        items = self.web, self.role, self.hook, secret, migration, make("Role", "empty", self.name, rules=[])
+        for number, item in enumerate(items):
+            (self.chart / f"templates/{number}.yaml").write_text(json.dumps(item))
 
     def helm(self, *arguments):
         # Helm does not repeat a write that a restart refuses.

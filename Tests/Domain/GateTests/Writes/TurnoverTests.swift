@@ -320,7 +320,41 @@ struct TurnoverTests {
         arguments: [(30, Decision.allow), (120, .requireApproval)])
     func slowRollout(grace: Int, expected: Decision) throws {
         let spec: JSONValue = ["template": ["spec": ["terminationGracePeriodSeconds": grace.json]]]
-        let live = try Live("Deployment", pods: ["old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 24}")
+        var live = try Live("Deployment", pods: ["old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 24}")
+        for index in 0..<2 { live.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
         #expect(live.decide(Live.template("new", gpus: 8)) == expected)
+    }
+
+    @Test("an undo needs no room for the pods that it keeps")
+    func slowUndo() throws {
+        let grace: JSONValue = ["template": ["spec": ["terminationGracePeriodSeconds": 120]]]
+        var live = try Live(
+            "Deployment", pods: ["old", "old", "bad"], grace.merging(patch: ["replicas": 2]), gpus: 8,
+            policy: "bounds: {maxGPUs: 24}")
+        live.world.neighbors = live.world.neighbors?.map {
+            $0.merging(patch: ["spec": $0["kind"] == "Pod" ? ["nodeName": "a"] : grace])
+        }
+        #expect(live.decide(Live.template("old", gpus: 8)) == .allow)
+    }
+
+    @Test(
+        "a shared budget counts the next step of another rollout",
+        arguments: [("old", Decision.allow), ("new", .requireApproval)])
+    func otherRollout(revision: String, expected: Decision) throws {
+        var live = try Live("StatefulSet", pods: ["old", "old"], budget: ["maxUnavailable": 1])
+        let others = try Live("StatefulSet", pods: ["old", revision]).world.neighbors?.prefix(2) ?? []
+        let owner: JSONValue = ["kind": "StatefulSet", "name": "db", "controller": true]
+        live.world.neighbors? += others.map { $0.merging(patch: ["metadata": ["ownerReferences": [owner]]]) }
+        #expect(live.decide(new) == expected)
+    }
+
+    @Test("neither a label of its own makes a pod the last one, nor does another toleration stop all daemons")
+    func noOutage() throws {
+        var world = try Live("StatefulSet", pods: ["old", "old"]).world
+        world.neighbors?[0]["metadata"]?["labels"]?["leader"] = "true"
+        #expect(world.decide(ObjectWrite(deleting: try #require(world.neighbors?.first))) == .allow)
+        #expect(
+            try Live("DaemonSet", pods: ["old", "old"]).loss(["template": ["spec": ["tolerations": [["key": "a"]]]]])
+                == "")
     }
 }

@@ -35,6 +35,8 @@ package enum WrittenContent {
         for field in ["apiVersion", "kind", "status"] { content[field] = nil }
         content["metadata"] = .object(metadata)
         if kind == .configMap, content["data"] == nil { content["data"] = [:] }
+        // The API server shows a role without rules in several ways.
+        if kind.name == "Role", [.null, []].contains(content["rules"]) { content["rules"] = nil }
         // Neither the values of a Secret nor their digests may reach a status, a message or the journal.
         if kind == .secret {
             content["spec"] = ["keys": (content["data"]?.objectValue?.keys ?? []).sorted().json]

@@ -83,9 +83,12 @@ extension EffectSearch {
             }
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
-        let left: Int = others.count(where: \.isReady) + own - lost
+        let left: Int = others.count(where: \.isReady) + own - lost - stopsToCome(among: selected)
         // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
-        let reported: Int = budget[path: "status", "expectedPods"].podCount ?? 0
+        // The status does not show a scale-down at once.
+        let isOutdated: Bool =
+            loss.replicas != nil && change.state.otherStops.contains { $0.spec?["replicas"].podCount == $0.remaining }
+        let reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
         let ownBefore: Int = max(
             selected.count(where: isOfTarget),
             (change.through == nil ? change.before?["replicas"].podCount : change.state.replicas) ?? 0)
@@ -101,6 +104,14 @@ extension EffectSearch {
             .workLost,
             "\(leaves) \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"
         )
+    }
+
+    /// Between two steps of its rollout, another StatefulSet or DaemonSet has only ready pods, and is about to stop one.
+    private func stopsToCome(among pods: [PodView]) -> Int {
+        let sets: [PodView] = pods.filter { ["StatefulSet", "DaemonSet"].contains($0.workload?.kind) }
+        return Dictionary(grouping: sets) { [$0.workload?.kind, $0.workload?.name] }.values.count { own in
+            own.allSatisfy { $0.isServing && !isOfTarget($0) } && Set(own.map(\.revision)).count > 1
+        }
     }
 
     /// Whether a pod is the target of the change, or belongs to it.

@@ -26,12 +26,9 @@ extension EffectSearch {
                 isOwnWork: true)
         }
         guard pod.isReady else { return }
-        // The pods of a rollout can differ in any label that their selector leaves out, which errs toward asking.
-        let alike: [PodView] = pods(labelled: change.labels.filter { !Self.ownLabels.contains($0.key) })
-        let workload: (kind: String, name: String)? = alike.first(where: isOfTarget)?.workload
-        let others: [PodTurnover.Pod] = alike.filter { other in
-            other.isServing && !isOfTarget(other) && workload.map { other.workload ?? ("", "") == $0 } ?? true
-        }.map { PodTurnover.Pod(labels: $0.labels) }
+        let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
+        // A pod can have labels that its workload does not select by, such as that of a leader.
+        let others: [PodTurnover.Pod] = siblings(labelled: answer(to: .pods(labels))?.count == 1 ? [:] : labels)
         guard unasked.isEmpty else { return _ = answer(to: .budgets) }
         let own = PodTurnover.Pod(labels: change.labels)
         judge(
@@ -39,6 +36,15 @@ extension EffectSearch {
                 cause: .deletion, kind: owner, pods: others + [own],
                 turnover: PodTurnover(stopping: [own], remaining: others.count),
                 baseline: PodTurnover(stopping: [], remaining: others.count + 1)))
+    }
+
+    /// The other ready pods of the target's workload.
+    private mutating func siblings(labelled labels: [String: String]) -> [PodTurnover.Pod] {
+        let alike: [PodView] = pods(labelled: labels)
+        guard let workload = alike.first(where: isOfTarget)?.workload else { return [] }
+        return alike.filter { $0.isServing && !isOfTarget($0) && $0.workload ?? ("", "") == workload }.map {
+            PodTurnover.Pod(labels: $0.labels)
+        }
     }
 
     // MARK: Jobs

@@ -35,6 +35,10 @@ struct EffectSearch {
             ProtectedKinds.reason(change.kind) == nil
         else { return }
         if change.before != nil { searchExisting() }
+        // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
+        if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
+            add(.unknown, "has unknown effects together with another write that stops pods")
+        }
         if policies.allows(.repair, on: change.kind), change.through == nil, !isDeletion { repair = searchRepair() }
         // Without an allowance for them, labels need approval anyway.
         if searchesSelectors || policies.needsLabelEffects || change.state.grantedUIDs != nil, change.through == nil,

@@ -76,7 +76,11 @@ struct LivePods {
     /// been ready for `minReadySeconds`.
     private var daemonsThatStay: Int {
         guard hasOutdated else { return ready }
-        if PodView.template(in: change.before).placement != PodView.template(in: change.after).placement {
+        let (old, new) = (PodView.template(in: change.before), PodView.template(in: change.after))
+        let tolerations: [JSONValue] = new.spec["tolerations"]?.arrayValue ?? []
+        if ["nodeName", "nodeSelector", "affinity"].contains(where: { old.spec[$0] != new.spec[$0] })
+            || old.spec["tolerations"]?.arrayValue?.allSatisfy(tolerations.contains) == false
+        {
             return pods.count { $0.isReady && current.after.contains($0.revision) }
         }
         let seconds: Int = change.after?["minReadySeconds"].podCount ?? 0

@@ -55,8 +55,19 @@ extension TargetChange {
         guard isStarted || replicas + strategy.surge > present + earlier.surge, updated < existing else { return 0 }
         if hasOnlyUnscheduledPods { return 0 }
         let counted: Int = max(new, mostReplicas ?? 0) + max(0, existing - max(old, mostReplicas ?? 0))
-        let surge: Int = isStarted && keepsOldPods ? max(strategy.surge, existing - updated) : strategy.surge
+        let surge: Int =
+            isStarted && keepsOldPods
+            ? max(strategy.surge, existing - max(updated, podsWithNewTemplate)) : strategy.surge
         return max(0, replicas + min(surge, max(replicas, existing)) - counted)
+    }
+
+    /// The pods that an undo keeps. Zero if the pods or the revisions were not read.
+    private var podsWithNewTemplate: Int {
+        guard let query = revisionQuery, case .found(let revisions)? = state.neighbors.answers[query],
+            case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
+        else { return 0 }
+        let names: Set<String> = WorkloadRevisions(revisions, ownedBy: targetUID ?? "").names(with: after?["template"])
+        return pods.map(PodView.init).count { $0.isActive && names.contains($0.revision ?? "") }
     }
 
     /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.

@@ -182,8 +182,11 @@ extension ObjectWrite {
 
     /// The creation of an earlier revision's hook, with the image tags and the labels that an upgrade gives to its other objects. If
     /// that is the approved hook, the approver has seen each value of this one.
-    package func upgraded(by plan: PlanStatus) -> ObjectWrite {
+    package func upgraded(to approved: ChangeTarget, by plan: PlanStatus) -> ObjectWrite {
         let fields: [FieldDifference] = plan.changes.flatMap(\.differences)
+        let tags: [(Substring, Substring)] = fields.filter { $0.path.hasSuffix("/image") }.compactMap {
+            FieldTopic.tags($0.from?.stringValue ?? "", $0.to?.stringValue ?? "")
+        }
         func upgraded(_ value: JSONValue, at path: String) -> JSONValue {
             if let elements = value.arrayValue { return .array(elements.map { upgraded($0, at: path) }) }
             if let members = value.objectValue {
@@ -191,6 +194,9 @@ extension ObjectWrite {
                 return .object(
                     JSONObject(
                         members.map { ($0.key, upgraded($0.value, at: parent + JSONPointer([$0.key]).description)) }))
+            }
+            if path == "/value", let tag = tags.first(where: { $0.0 == value.stringValue?[...] }) {
+                return .string(String(tag.1))
             }
             guard path == "/image" || path.hasPrefix("/labels/"), let text = value.stringValue else { return value }
             for field in fields where field.path.hasSuffix(path) {
@@ -202,6 +208,6 @@ extension ObjectWrite {
             }
             return value
         }
-        return ObjectWrite(verb, target, stored: stored, after: after.map { upgraded($0, at: "") })
+        return ObjectWrite(verb, approved, stored: stored, after: after.map { upgraded($0, at: "") })
     }
 }

@@ -177,13 +177,23 @@ struct HelmPlanner: Sendable {
             object[field] = nil
         }
         if object["kind"] == "Secret" {
-            var data: JSONObject = object["data"]?.objectValue ?? [:]
-            for (key, text) in object["stringData"]?.objectValue ?? [:] {
+            // A template renders an empty value as null, and the API server keeps its key.
+            var data = JSONObject(
+                (manifest["data"]?.objectValue ?? [:]).map { ($0.key, $0.value.isNull ? "" : $0.value) })
+            for (key, text) in manifest["stringData"]?.objectValue ?? [:] {
                 data[key] = .string(Base64.encode((text.stringValue ?? "").utf8))
             }
             object["data"] = .object(data)
             object["stringData"] = nil
             object["type"] = object["type"] ?? "Opaque"
+        }
+        if object["kind"] == "Role", let rules = object["rules"]?.arrayValue {
+            object["rules"] = .array(
+                rules.map { rule in
+                    var fields: JSONObject = rule.objectValue ?? [:]
+                    fields.removeAll { $0.value == [] || $0.value.isNull }
+                    return .object(fields)
+                })
         }
         guard object["kind"] == "RoleBinding" else { return object }
         let group: JSONValue = "rbac.authorization.k8s.io"

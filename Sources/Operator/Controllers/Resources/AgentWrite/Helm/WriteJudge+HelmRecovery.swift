@@ -61,7 +61,11 @@ extension WriteJudge {
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase),
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) }),
+                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) })
+                    ?? task.spec.writes.first(where: {
+                        objectives.contains(task.spec.objective) && $0.target.isNumbered(like: part.target)
+                            && $0.createsHook
+                    }),
                 let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
                 let start = task.status.steps.first(where: { $0.name == requested.name })?.startedAt
                     ?? task.status.admission?.at,
@@ -72,10 +76,19 @@ extension WriteJudge {
             let repeatsHook: Bool =
                 requested.createsHook
                 && task.status.plan.map { plan in
-                    [part, part.upgraded(by: plan)].contains { plan.changes.contains(where: $0.isPlanned) }
+                    [part, part.upgraded(to: requested.target, by: plan)].contains {
+                        plan.changes.contains(where: $0.isPlanned)
+                    }
                 } == true
             return objectives.contains(task.spec.objective)
                 && (repeatsHook || part.reverses(requested, admitted: admitted))
         }
+    }
+}
+
+extension ChangeTarget {
+    /// Charts often end the name of a hook with the number of its revision.
+    fileprivate func isNumbered(like other: ChangeTarget) -> Bool {
+        kind == other.kind && name.replacing(#/\d+$/#, with: "#") == other.name.replacing(#/\d+$/#, with: "#")
     }
 }
