@@ -28,13 +28,14 @@ class ReleaseStory(Team):
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
         self.role["rules"][0].update(verbs=[verb], resourceNames=[])
         secret = make("Secret", "db", self.name, stringData={"password": str(tag), verb: "1", "unset": None})
+        secret["type"], secret["metadata"]["annotations"] = "", {"unset": None}
         # Helm waits until a Job has finished, which no simulated pod does, so this hook is a suspended CronJob.
         migration = self.workload("CronJob", "migration", size=1, gpus=0)
         migration["metadata"]["annotations"], migration["spec"]["suspend"] = self.hook["metadata"]["annotations"], True
         container = migration["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]
         container.update(image=f"example.com/migration:{tag}", envFrom=[{"secretRef": {"name": "db"}}])
         container["env"] = [{"name": "VERSION", "value": str(tag)}]
-        migration["metadata"]["name"] += "-{{.Release.Revision}}"
+        migration["metadata"]["name"] += "-{{.Release.Revision}}-db"
         items = self.web, self.role, self.hook, secret, migration, make("Role", "empty", self.name, rules=[])
         for number, item in enumerate(items):
             (self.chart / f"templates/{number}.yaml").write_text(json.dumps(item))

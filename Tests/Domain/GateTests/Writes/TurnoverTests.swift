@@ -338,13 +338,20 @@ struct TurnoverTests {
     }
 
     @Test(
-        "a shared budget counts the next step of another rollout",
-        arguments: [("old", Decision.allow), ("new", .requireApproval)])
-    func otherRollout(revision: String, expected: Decision) throws {
-        var live = try Live("StatefulSet", pods: ["old", "old"], budget: ["maxUnavailable": 1])
-        let others = try Live("StatefulSet", pods: ["old", revision]).world.neighbors?.prefix(2) ?? []
+        "a shared budget counts the pods that another workload has yet to stop",
+        arguments: [
+            ("old", [:], .allow), ("new", [:], .requireApproval), ("old", ["replicas": 1], .requireApproval),
+            ("new", ["updateStrategy": ["rollingUpdate": ["partition": 1]]], .allow),
+        ] as [(String, JSONValue, Decision)])
+    func otherRollout(revision: String, spec: JSONValue, expected: Decision) throws {
+        var live = try Live("StatefulSet", pods: ["old", "old"], budget: ["minAvailable": 3])
+        let other = try Live("StatefulSet", pods: ["old", revision], spec)
         let owner: JSONValue = ["kind": "StatefulSet", "name": "db", "controller": true]
-        live.world.neighbors? += others.map { $0.merging(patch: ["metadata": ["ownerReferences": [owner]]]) }
+        live.world.neighbors? += (other.world.neighbors ?? []).prefix(2).map {
+            $0.merging(patch: ["metadata": ["ownerReferences": [owner]]])
+        }
+        live.world.neighbors?.append(
+            other.object.merging(patch: ["metadata": ["name": "db"], "status": ["updateRevision": revision.json]]))
         #expect(live.decide(new) == expected)
     }
 

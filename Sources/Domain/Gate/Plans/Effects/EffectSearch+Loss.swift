@@ -83,18 +83,21 @@ extension EffectSearch {
             }
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
-        let left: Int = others.count(where: \.isReady) + own - lost - stopsToCome(among: selected)
-        // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
-        // The status does not show a scale-down at once.
+        let future: (stops: Int, surplus: Int) = course(
+            ofNeighborsAmong: others, beside: selected.first(where: isOfTarget))
+        let left: Int = others.count(where: \.isReady) + own - lost - future.stops
+        // The status does not show a scale-down immediately.
         let isOutdated: Bool =
             loss.replicas != nil && change.state.otherStops.contains { $0.spec?["replicas"].podCount == $0.remaining }
         let reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
         let ownBefore: Int = max(
             selected.count(where: isOfTarget),
             (change.through == nil ? change.before?["replicas"].podCount : change.state.replicas) ?? 0)
+        // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
         // The budget also expects the pods of other workloads that are terminating or missing.
         let expected: Int =
-            loss.replicas.map { $0 + max(others.count, reported - ownBefore) } ?? max(others.count + 1, reported)
+            loss.replicas.map { $0 + max(others.count - future.surplus, reported - ownBefore) }
+            ?? max(others.count - future.surplus + 1, reported)
         let needed: Int =
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
@@ -106,12 +109,31 @@ extension EffectSearch {
         )
     }
 
-    /// Between two steps of its rollout, another StatefulSet or DaemonSet has only ready pods, and is about to stop one.
-    private func stopsToCome(among pods: [PodView]) -> Int {
-        let sets: [PodView] = pods.filter { ["StatefulSet", "DaemonSet"].contains($0.workload?.kind) }
-        return Dictionary(grouping: sets) { [$0.workload?.kind, $0.workload?.name] }.values.count { own in
-            own.allSatisfy { $0.isServing && !isOfTarget($0) } && Set(own.map(\.revision)).count > 1
+    /// The other workloads of a budget can be in a rollout or a scale-down, which goes on whatever the budget says.
+    ///
+    /// - Parameter own: a pod of the workload that the change is about.
+    /// - Returns: how many ready pods they have yet to lose, and how many pods they have beyond their replicas.
+    private mutating func course(ofNeighborsAmong pods: [PodView], beside own: PodView?) -> (stops: Int, surplus: Int) {
+        var (stops, surplus) = (0, 0)
+        for kind in [TargetKind.deployment, .statefulSet, .daemonSet] {
+            let others: [PodView] = pods.filter {
+                $0.workload?.kind == kind.name && $0.workload ?? ("", "") != own?.workload ?? ("", "")
+            }
+            let groups: [String?: [PodView]] = Dictionary(grouping: others, by: \.workload?.name)
+            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: kind.inVersion1, labels: [:])) ?? []
+            {
+                guard let group = groups[Self.name(of: workload)] else { continue }
+                let replicas: Int = WorkloadReading(kind, workload).desired
+                let newest: PodView? = group.max { $0.createdAt?.second ?? 0 < $1.createdAt?.second ?? 0 }
+                let current: String = workload[path: "status", "updateRevision"]?.stringValue ?? newest?.revision ?? ""
+                let turnover = PodTurnover(
+                    of: group.map(PodTurnover.Pod.init), to: workload["spec"], of: kind, replicas: replicas,
+                    current: [current])
+                stops += group.count(where: \.isReady) - turnover.remaining
+                surplus += max(0, group.count - replicas)
+            }
         }
+        return (stops, surplus)
     }
 
     /// Whether a pod is the target of the change, or belongs to it.

@@ -28,7 +28,8 @@ extension EffectSearch {
         guard pod.isReady else { return }
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
         // A pod can have labels that its workload does not select by, such as that of a leader.
-        let others: [PodTurnover.Pod] = siblings(labelled: answer(to: .pods(labels))?.count == 1 ? [:] : labels)
+        let isAlone: Bool = answer(to: .pods(labels))?.count { PodView($0).isServing } == 1
+        let others: [PodTurnover.Pod] = siblings(labelled: isAlone ? [:] : labels)
         guard unasked.isEmpty else { return _ = answer(to: .budgets) }
         let own = PodTurnover.Pod(labels: change.labels)
         judge(

@@ -21,9 +21,7 @@ struct LivePods {
     }
 
     init(_ found: [PodView], _ revisions: WorkloadRevisions, of change: TargetChange) {
-        pods = found.filter(\.isActive).map {
-            PodTurnover.Pod(isReady: $0.isReady, labels: $0.labels, ordinal: $0.ordinal, revision: $0.revision ?? "")
-        }
+        pods = found.filter(\.isActive).map(PodTurnover.Pod.init)
         self.change = change
         let before: Set<String> =
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])

@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// Which ready pods Kubernetes stops on the way from the live pods of a workload to a spec.
 ///
@@ -49,5 +50,11 @@ struct PodTurnover {
     /// The same if no more than `count` of the ready pods are certain to stay.
     func leaving(atMost count: Int, of pods: [Pod]) -> PodTurnover {
         count < remaining ? PodTurnover(stopping: pods.filter(\.isReady), remaining: max(0, count)) : self
+    }
+}
+
+extension PodTurnover.Pod {
+    init(_ pod: PodView) {
+        self.init(isReady: pod.isReady, labels: pod.labels, ordinal: pod.ordinal, revision: pod.revision ?? "")
     }
 }

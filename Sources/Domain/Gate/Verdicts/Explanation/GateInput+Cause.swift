@@ -43,6 +43,9 @@ extension DecodedChange {
             if let action = onlyAction, action.operation != nil, action != .scale {
                 return "is the action \(action.rawValue), which no policy lists for this kind in spec.allow"
             }
+            if unlisted == ["/spec"], change.before == nil, missingActions.isEmpty {
+                return "creates \(kindWithArticle)"
+            }
             let unknown: [String] = fieldsWithoutAction
             let fields = FieldTopic.list(paths: unknown.isEmpty ? unlisted : unknown, of: change.kind) ?? "a field"
             guard unknown.isEmpty, !missingActions.isEmpty else {

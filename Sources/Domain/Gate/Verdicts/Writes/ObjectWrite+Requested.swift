@@ -180,10 +180,9 @@ extension ObjectWrite {
         }
     }
 
-    /// The creation of an earlier revision's hook, with the image tags and the labels that an upgrade gives to its other objects. If
+    /// The creation of an earlier revision's hook, with the approved name, and the image tags and the labels that an upgrade gives to its other objects. If
     /// that is the approved hook, the approver has seen each value of this one.
-    package func upgraded(to approved: ChangeTarget, by plan: PlanStatus) -> ObjectWrite {
-        let fields: [FieldDifference] = plan.changes.flatMap(\.differences)
+    package func upgraded(to approved: ChangeTarget, by fields: [FieldDifference]) -> ObjectWrite {
         let tags: [(Substring, Substring)] = fields.filter { $0.path.hasSuffix("/image") }.compactMap {
             FieldTopic.tags($0.from?.stringValue ?? "", $0.to?.stringValue ?? "")
         }
@@ -199,6 +198,7 @@ extension ObjectWrite {
                 return .string(String(tag.1))
             }
             guard path == "/image" || path.hasPrefix("/labels/"), let text = value.stringValue else { return value }
+            if text == target.name { return .string(approved.name) }
             for field in fields where field.path.hasSuffix(path) {
                 guard let old = field.from?.stringValue, let new = field.to?.stringValue else { continue }
                 if text == old { return .string(new) }

@@ -23,6 +23,7 @@ struct HelmPlanner: Sendable {
 
     /// By API version and kind. Discovery is asked once for each.
     private var kinds: [[String]: ResourceKind] = [:]
+    private var isServerSide: Bool = false
 
     init(_ context: ControllerContext, namespace: String) {
         (client, account) = (context.client, context.account(.planning))
@@ -36,6 +37,7 @@ struct HelmPlanner: Sendable {
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
             hooks: release.hookDocuments(of: command))
         var planner: HelmPlanner = self
+        planner.isServerSide = release.isServerSide
         for name in Set(steps.map { Self.kindName(of: $0.manifest) }) {
             planner.kinds[name] = try await client.resourceKind(name[1], apiVersion: name[0])
         }
@@ -137,8 +139,9 @@ struct HelmPlanner: Sendable {
         // The gate denies it if it changes.
         case .closed: return ObjectWrite(from: earlier.map(Self.stored), to: Self.stored(manifest))
         case .found(_, let live) where ProtectedKinds.isOpenable(kind):
-            // The controller may never write these kinds, not even in a dry run.
-            let wanted: JSONValue = Self.stored(manifest)
+            // The controller may never write these kinds, not even in a dry run. In a client-side patch, null removes a key.
+            let wanted: JSONValue = Self.stored(
+                isServerSide || live == nil ? manifest : JSONValue.object([:]).merging(patch: manifest))
             // Kubernetes moves `stringData` to `data`, so a key that leaves it stays in the Secret.
             let result: JSONValue = try await ManifestPrediction.result(
                 of: wanted,
@@ -176,23 +179,31 @@ struct HelmPlanner: Sendable {
         for field in ["secrets", "imagePullSecrets", "rules", "subjects"] where object[field] == [] {
             object[field] = nil
         }
+        // A template renders an empty value as null, and the API server keeps its key.
+        func texts(_ map: JSONValue?) -> JSONObject {
+            JSONObject((map?.objectValue ?? [:]).map { ($0.key, $0.value.isNull ? "" : $0.value) })
+        }
+        for field in ["labels", "annotations"] where object["metadata"]?[field] != nil {
+            object["metadata"]?[field] = .object(texts(manifest["metadata"]?[field]))
+        }
         if object["kind"] == "Secret" {
-            // A template renders an empty value as null, and the API server keeps its key.
-            var data = JSONObject(
-                (manifest["data"]?.objectValue ?? [:]).map { ($0.key, $0.value.isNull ? "" : $0.value) })
-            for (key, text) in manifest["stringData"]?.objectValue ?? [:] {
+            var data: JSONObject = texts(manifest["data"])
+            for (key, text) in texts(manifest["stringData"]) {
                 data[key] = .string(Base64.encode((text.stringValue ?? "").utf8))
             }
             object["data"] = .object(data)
             object["stringData"] = nil
-            object["type"] = object["type"] ?? "Opaque"
+            if object["type"] ?? "" == "" { object["type"] = "Opaque" }
         }
-        if object["kind"] == "Role", let rules = object["rules"]?.arrayValue {
-            object["rules"] = .array(
-                rules.map { rule in
-                    var fields: JSONObject = rule.objectValue ?? [:]
-                    fields.removeAll { $0.value == [] || $0.value.isNull }
-                    return .object(fields)
+        for field in ["rules", "subjects"] {
+            guard let elements = object[field]?.arrayValue else { continue }
+            object[field] = .array(
+                elements.map {
+                    .object(
+                        JSONObject(
+                            ($0.objectValue ?? [:]).filter { ![[], "", .null].contains($0.value) }.map {
+                                ($0.key, $0.value)
+                            }))
                 })
         }
         guard object["kind"] == "RoleBinding" else { return object }

@@ -27,6 +27,8 @@ struct HelmRelease: Sendable {
 
     let name: String
     let revision: Int
+    /// Whether Helm uses server-side apply, as Helm 4 does by default.
+    let isServerSide: Bool
     /// The YAML documents of its manifest, unparsed, because most of them do not change.
     let documents: [HelmDocument]
     private let hooks: [(events: [JSONValue], manifest: String)]
@@ -38,6 +40,7 @@ struct HelmRelease: Sendable {
             revision > 0
         else { throw .unreadable }
         self.name = name
+        isServerSide = record["apply_method"] == "ssa"
         self.revision = Int(clamping: revision)
         documents = try HelmDocument.all(in: record["manifest"]?.stringValue ?? "")
         hooks = (record["hooks"]?.arrayValue ?? []).map {

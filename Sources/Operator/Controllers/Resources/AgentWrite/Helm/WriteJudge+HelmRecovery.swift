@@ -76,9 +76,10 @@ extension WriteJudge {
             let repeatsHook: Bool =
                 requested.createsHook
                 && task.status.plan.map { plan in
-                    [part, part.upgraded(to: requested.target, by: plan)].contains {
-                        plan.changes.contains(where: $0.isPlanned)
-                    }
+                    [[], plan.changes.flatMap(\.differences)].map { part.upgraded(to: requested.target, by: $0) }
+                        .contains {
+                            plan.changes.contains(where: $0.isPlanned)
+                        }
                 } == true
             return objectives.contains(task.spec.objective)
                 && (repeatsHook || part.reverses(requested, admitted: admitted))
@@ -87,8 +88,8 @@ extension WriteJudge {
 }
 
 extension ChangeTarget {
-    /// Charts often end the name of a hook with the number of its revision.
+    /// Charts often put the number of the revision into the name of a hook.
     fileprivate func isNumbered(like other: ChangeTarget) -> Bool {
-        kind == other.kind && name.replacing(#/\d+$/#, with: "#") == other.name.replacing(#/\d+$/#, with: "#")
+        kind == other.kind && name.replacing(#/\d+/#, with: "#") == other.name.replacing(#/\d+/#, with: "#")
     }
 }
