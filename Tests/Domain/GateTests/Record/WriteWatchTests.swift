@@ -52,6 +52,7 @@ struct WriteWatchTests {
         var services: [ServiceReading] = []
         var agent = "helper"
         var updated = 0
+        var patch: JSONValue = [:]
         var kind = "Deployment"
         var events: [JSONValue] = []
         var metadata: JSONValue = ["labels": ["app": "web"]]
@@ -70,7 +71,8 @@ struct WriteWatchTests {
                     "status": [
                         "replicas": pods.count.json, "readyReplicas": ready.json, "updatedReplicas": updated.json,
                     ],
-                ])
+                ]
+            ).merging(patch: patch)
         }
 
         mutating func write(_ patch: JSONValue) {
@@ -469,5 +471,57 @@ struct WriteWatchTests {
         #expect(decision(image(from: 2, to: 3)) == .allow)
         world = try WriteWorld("{allow: [{actions: [SetImage]}], autonomy: {circuitBreaker: {failures: 1}}}")
         #expect(decision(image(from: 2, to: 3)) == .allow, "a policy that counts no regressions keeps its verdicts")
+    }
+
+    @Test("a report leaves a repaired ConfigMap or Service alone", arguments: [20, 90])
+    func earlierRepair(gap: Int) {
+        var shop = Shop()
+        shop.editSettings()
+        let (before, service) = (shop.web, WriteWorld.object("Service", ["spec": ["selector": ["app": "typo"]]]))
+        shop.metadata["annotations"] = ["kubectl.kubernetes.io/restartedAt": "noon"]
+        shop.write(from: before, to: shop.web)
+        shop.updated = 2
+        shop.pass(gap)
+        shop.write(from: service, to: service.merging(patch: ["spec": ["selector": ["app": "web"]]]))
+        shop.write(["args": ["--bad"]])
+        shop.pods.append(Self.pod(created: gap, Self.crashed(at: gap + 1)))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.writes) == [["w4"]])
+    }
+
+    @Test("a quota that stops a later scale-up is no regression of a finished rollout", arguments: [0, 2])
+    func quota(updated: Int) {
+        var shop = Shop()
+        shop.write(["args": ["--verbose"]])
+        shop.updated = updated
+        shop.patch = [
+            "spec": ["replicas": 3], "status": ["conditions": [["type": "ReplicaFailure", "status": "True"]]],
+        ]
+        shop.pass(60)
+        #expect(shop.reports.count == (updated == 0 ? 1 : 0))
+    }
+
+    @Test("a switch to pods that never start is reported together with the scale-down of the old ones")
+    func blueGreen() {
+        var shop = Shop()
+        let (before, service) = (shop.web, WriteWorld.object("Service", ["spec": ["selector": ["app": "web"]]]))
+        let switched = service.merging(patch: ["spec": ["selector": ["app": "green"]]])
+        shop.services = [ServiceReading(switched)]
+        shop.write(from: service, to: switched)
+        (shop.pods, shop.patch) = ([], ["spec": ["replicas": 0]])
+        shop.write(from: before, to: shop.web)
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.writes) == [["w2", "w1"]])
+    }
+
+    @Test("a DaemonSet that selects no node any longer is a regression")
+    func noNode() {
+        var shop = Shop()
+        shop.kind = "DaemonSet"
+        let before = shop.web
+        (shop.pods, shop.patch) = ([], ["spec": ["template": ["spec": ["nodeSelector": ["typo": "x"]]]]])
+        shop.write(from: before, to: shop.web)
+        shop.pass(60)
+        #expect(shop.results["w1"]?.message == "DaemonSet web selects no node")
     }
 }

@@ -24,7 +24,7 @@ struct OwnChanges {
         return isCreation || own.contains { $0.name?.hasPrefix(key(of: decoded.differences)) == true }
     }
 
-    /// Whether it takes back several of the requester's changes at once, with nobody else's between them.
+    /// Whether it takes back the requester's restart, or several of its changes at once with nobody else's between them.
     var isReturn: Bool {
         guard change.targetUID != nil, change.after != nil, change.direct?.otherFields.isEmpty ?? true,
             change.before?["replicas"] == change.after?["replicas"]
@@ -32,11 +32,14 @@ struct OwnChanges {
         let moves: [[String]] = steps(of: .revert).map { ($0.name ?? "").split(separator: " ").map(String.init) }.filter
         { $0.count == 4 }
         let (present, wanted) = (state(change.before), state(change.after))
+        if wanted == present {
+            return change.state.restoresRevision && moves.contains { $0[2] == present && $0[3] == present }
+        }
         var reached: Set<String> = [present]
         while let move = moves.first(where: { reached.contains($0[3]) && !reached.contains($0[2]) }) {
             reached.insert(move[2])
         }
-        return wanted != present && reached.contains(wanted)
+        return reached.contains(wanted)
     }
 
     /// Without what autoscalers and restarts change.

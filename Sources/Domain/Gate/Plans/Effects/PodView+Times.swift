@@ -47,4 +47,13 @@ extension PodView {
     static func time(_ value: JSONValue?) -> Timestamp? {
         value?.stringValue.flatMap(Timestamp.init(parsing:))
     }
+
+    /// From its creation, as for its first start; nil if no container has crashed.
+    var timeToCrash: Duration? {
+        let condition: JSONValue? = object[path: "status", "conditions"]?.arrayValue?.first {
+            $0["type"] == "Initialized"
+        }
+        let preparation: Duration? = Self.time(condition?["lastTransitionTime"]).map { $0 - (createdAt ?? $0) }
+        return crashes.map(\.length).max().map { $0 + (preparation ?? .zero) }
+    }
 }

@@ -65,12 +65,9 @@ struct GrantRoom {
     mutating func add(_ decoded: DecodedChange, _ kinds: WorkloadKinds) -> Fit? {
         // The first replacement may exceed the size, so that an agent can restart a pod that hangs in a full grant.
         if decoded.change.state.isGranted, leaving.gpus > 0, used.gpus > terms.gpus, decoded.restartedGPUs > 0 {
-            return Fit(excess: [
-                (
-                    "GPUs", used.gpus + (decoded.change.before?["replicas"] == nil ? decoded.restartedGPUs : 0),
-                    terms.gpus
-                )
-            ])
+            // The room of an autoscaled workload already includes its new pods.
+            let added: Int = decoded.change.before?["replicas"] == nil ? decoded.restartedGPUs : 0
+            return Fit(excess: [("GPUs", used.gpus + added, terms.gpus)])
         }
         guard decoded.change.state.isGranted, decoded.change.state.lease != nil,
             let size = LeasedSize(of: decoded, kinds)

@@ -30,11 +30,15 @@ struct WorkloadFailure {
             let before = baselines.filter({ $0.ready > 0 }).min(by: { $0.failing < $1.failing })
         else { return nil }
         self.workload = workload
-        for write in writes.reversed() where workload.ready > 0 {
+        for write in writes.reversed()
+        where workload.ready > 0 || (workload.desired == 0 && write.kind == .service && write.verb == .update) {
             guard let problem = services.lazy.compactMap({ $0.problem(after: write, of: workload) }).first else {
                 continue
             }
-            self.writes = [write]
+            // The earlier selector finds no pods either until the workload has its replicas back.
+            self.writes = writes.filter {
+                $0.id == write.id || (workload.desired == 0 && $0.title == workload.title && $0.at >= write.at)
+            }
             text = "\(problem), while \(workload.title) has \(workload.readiness)"
             return
         }
@@ -66,11 +70,16 @@ struct WorkloadFailure {
             if !workload.hasSpec(of: left) { keepWritesInForce(for: failure, wasFailing: wasFailing) }
             dropWritesThatWorked(before: failure)
         } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template),
-            workload.hasSpec(of: left)
+            workload.hasSpec(of: left), hasLostPods || workload.updated < before.ready
         {
             self.writes = own
             text = "\(workload.title) cannot create pods, with \(workload.readiness)"
             dropWritesThatWorked(before: nil)
+        } else if workload.kind == .daemonSet, workload.desired == 0, aspects.contains(.placement),
+            workload.hasSpec(of: left)
+        {
+            self.writes = own.filter { $0.observation?.aspects.contains(.placement) == true }
+            text = "\(workload.title) selects no node"
         } else {
             return nil
         }
@@ -89,14 +98,15 @@ struct WorkloadFailure {
     ///
     /// - Parameter failure: nil if no pod was created.
     private mutating func dropWritesThatWorked(before failure: PodFailure?) {
+        if writes.contains(where: \.changesWhatPodsRun) { writes.removeAll { $0.kind == .service } }
         guard failure != .lostReadiness else { return }
         // A container that takes a while to crash has not shown by its readiness that its template works.
         let proof: Duration =
-            failure?.isAtStart == false
-            ? (workload.pods.flatMap(\.crashes).map(\.length).max() ?? .zero) + .seconds(5) : .zero
-        let own: [RecordedWrite] = writes.filter { $0.title == workload.title && $0.changesWhatPodsRun }
+            failure?.isAtStart == false ? (workload.pods.compactMap(\.timeToCrash).max() ?? .zero) + .seconds(5) : .zero
+        let own: [RecordedWrite] = writes.filter(\.replacesPods)
         let first: RecordedWrite? = Array(zip(own, own.dropFirst())).last { earlier, later in
-            later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true
+            (later.changesWhatPodsRun || writes.contains { $0.kind == .configMap && $0.at > earlier.at })
+                && later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true
                 && later.at - earlier.at >= proof
         }?.1
         // The pods that were ready have also read the ConfigMaps that were written before their template.
@@ -104,8 +114,10 @@ struct WorkloadFailure {
             writes.removeAll { $0.at <= proven.at && $0.at < first.at }
         }
         if case .image = failure, writes.contains(where: workload.hasImage) {
-            writes = writes.filter(\.changesImage)
-        } else if failure != nil, failure != .unschedulable, writes.contains(where: \.changesWhatPodsRun) {
+            let agents: [String] = writes.filter(\.changesImage).map(\.agent)
+            writes.removeAll { !agents.contains($0.agent) }
+        }
+        if failure != nil, failure != .unschedulable, writes.contains(where: \.changesWhatPodsRun) {
             writes.removeAll { [workload] in
                 $0.title == workload.title && $0.verb == .update && $0.observation?.aspects == []
             }
@@ -143,6 +155,8 @@ struct WorkloadFailure {
 }
 
 extension RecordedWrite {
+    var replacesPods: Bool { kind == .pod || verb == .create || observation?.aspects.isEmpty == false }
+
     var changesImage: Bool { changes.contains { $0.path.hasSuffix("/image") } }
 
     fileprivate var changesWhatPodsRun: Bool {

@@ -64,9 +64,9 @@ package struct WorkloadReading: Sendable {
     }
 
     /// Whether all its pods have the current template, and are ready.
-    var isRolledOut: Bool {
-        isSettled && (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 >= desired
-    }
+    var isRolledOut: Bool { isSettled && updated >= desired }
+
+    var updated: Int { (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 }
 
     var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") || refused.contains(uid ?? "") }
 

@@ -29,8 +29,13 @@ package struct WriteWatch: Sendable {
         if let before = write.observation?.workloads.first, before.title == write.title, before.failing == 0,
             before.isRolledOut == true
         {
-            for earlier in writes where earlier.title == write.title && write.at - earlier.at >= Self.clearingTime {
-                conclude(earlier, .noRegression, "its pods were ready until the next write")
+            let older: [RecordedWrite] = writes.filter {
+                $0.observes(write.title) && write.at - $0.at >= Self.clearingTime
+            }
+            // Only pods that started after a write to a ConfigMap have certainly read it.
+            let start: Timestamp? = older.last(where: \.replacesPods)?.at
+            for earlier in older where earlier.title == write.title || start.map({ earlier.at <= $0 }) == true {
+                release(write.title, from: earlier, as: .noRegression, "its pods were ready until the next write")
             }
         }
         var watched: RecordedWrite = write
@@ -221,14 +226,17 @@ package struct WriteWatch: Sendable {
 
     /// Stops observing one workload. A write to a ConfigMap can have others.
     private mutating func release(_ title: String, because reason: String) {
-        for write in writes where write.observes(title) {
-            guard var observation = write.observation, observation.workloads.count > 1 else {
-                conclude(write, .superseded, reason)
-                continue
-            }
-            observation.workloads.removeAll { $0.title == title }
-            set(observation, of: write)
+        for write in writes where write.observes(title) { release(title, from: write, as: .superseded, reason) }
+    }
+
+    private mutating func release(
+        _ title: String, from write: RecordedWrite, as result: WriteObservation.Result, _ reason: String
+    ) {
+        guard var observation = write.observation, observation.workloads.count > 1 else {
+            return conclude(write, result, reason)
         }
+        observation.workloads.removeAll { $0.title == title }
+        set(observation, of: write)
     }
 
     private mutating func set(_ observation: WriteObservation, of write: RecordedWrite) {
