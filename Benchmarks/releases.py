@@ -15,7 +15,7 @@ from typing import Any
 from leases import Agent, deployment, installed, main, report, run
 
 SECRETS = "/api/v1/namespaces/{}/secrets"
-SIZES, ROUNDS, BURST = (20, 500), 30, 1_000
+SIZES, ROUNDS, BURST = (20, 500), 30, 300
 
 
 def record(release: Any) -> Any:

@@ -102,7 +102,8 @@ class GrantStory(EndStory):
         """A quota rejects a creation after Interlock has allowed it, so the stored Job has another UID."""
         quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"count/jobs.batch": "0"}}))
         until("the quota is in force", lambda: self.status(quota).get("used"))
-        self.begin(gpus=8)
+        # A repeated creation must not count against itself.
+        self.begin(gpus=2)
         job, persons = self.named("Job", "train"), self.workload("Job", "persons", size=1)
         for item in job, persons, persons:
             self.refused(lambda item=item: self.agent.create(item), "exceeded quota")
@@ -254,6 +255,27 @@ class GrantStory(EndStory):
         self.passes(job)
         until("the new Job waits", lambda: self.status(self.grant)["grant"].get("queued") == self.pods() == 1)
         self.note = "the new Job waited for the pod of the old one"
+
+    def extension(self):
+        self.begin(gpus=1)
+        job = self.passes(self.named("Job", "train"))
+        self.revoke(size=1)
+        until("the grant has ended", lambda: self.status(self.grant)["grant"].get("endedAt"))
+        patiently(lambda: self.agent.patch(self.grant, {"spec": {"grant": {"gpus": 2}}}))
+        self.admit(self.grant)
+        until("the grant runs again", lambda: not self.status(self.grant)["grant"].get("endedAt"))
+        patiently(lambda: self.agent.patch(job, {"spec": {"suspend": False}}))
+        self.passes(self.named("Job", "next"))
+        self.revoke(size=2)
+
+    def audited_grant(self):
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"enforcement": "Audit"}})
+        until("the audit has begun", lambda: self.status(policy).get("observedGeneration") == 2)
+        try:
+            self.begin(gpus=1)
+        except Failure as denial:
+            self.note = str(denial)
+        require("audit" in self.note.replace(self.name, "").lower(), f"an audit did not deny the grant: {self.note}")
 
     def one_action(self):
         self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"allow": [{"kinds": ["Deployment.apps"]}]}})
