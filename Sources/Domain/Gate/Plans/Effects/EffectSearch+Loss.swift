@@ -120,10 +120,12 @@ extension EffectSearch {
                 $0.workload?.kind == kind.name && $0.workload ?? ("", "") != own?.workload ?? ("", "")
             }
             let groups: [String?: [PodView]] = Dictionary(grouping: others, by: \.workload?.name)
-            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: kind.inVersion1, labels: [:])) ?? []
-            {
+            let resource = ResourceKind(group: "apps", version: "v1", kind: kind.name, plural: kind.usualPlural)
+            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: resource)) ?? [] {
                 guard let group = groups[Self.name(of: workload)] else { continue }
-                let replicas: Int = WorkloadReading(kind, workload).desired
+                let replicas: Int =
+                    (workload[path: "spec", "replicas"] ?? workload[path: "status", "desiredNumberScheduled"]).podCount
+                    ?? group.count
                 let newest: PodView? = group.max { $0.createdAt?.second ?? 0 < $1.createdAt?.second ?? 0 }
                 let current: String = workload[path: "status", "updateRevision"]?.stringValue ?? newest?.revision ?? ""
                 let turnover = PodTurnover(
