@@ -83,12 +83,12 @@ extension ContractSuite {
                 "allow": [["actions": ["DeletePod"], "maxPerHour": 6], ["actions": ["Scale"]]]
             ]) { agent in
                 try await agent.admin("create deployment unscheduled --image example.com/web:1.0 --replicas 2")
-                let (bound, unscheduled) = (try await agent.pods(6), try await agent.pods(2, of: "unscheduled"))
+                try await agent.admin("scale deployment/web --replicas 7")
+                let (bound, unscheduled) = (try await agent.pods(7), try await agent.pods(2, of: "unscheduled"))
                 let phases = ["Pending", "Running", "Succeeded", "Failed", "Unknown", "Failed"]
                 for (pod, phase) in zip(bound, phases) { try await agent.set(phase, of: pod) }
                 // Otherwise the running pod would be the last one that is ready.
-                try await agent.admin("run spare --image example.com/web:1.0 --labels app=web")
-                try await agent.set("Running", of: "spare")
+                try await agent.set("Running", of: bound[6])
                 for pod in bound.prefix(5) + unscheduled.prefix(1) {
                     let answer = try await agent.run("delete pod \(pod) --wait=false")
                     #expect(answer.code == 0, "\(pod): \(answer.errors)")

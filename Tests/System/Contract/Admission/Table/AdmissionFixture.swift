@@ -46,6 +46,18 @@ final class AdmissionFixture {
         ])
     }
 
+    /// The authorizer sees a new binding a moment after it is stored.
+    func awaitRightToListSecrets(of writer: Writer) async throws {
+        try await eventually("the binding to be in force") {
+            do throws(APIError) {
+                _ = try await client(of: writer).listAll(.secret, namespace: sandbox.namespace)
+                return true
+            } catch  where error.isForbidden {
+                return false
+            }
+        }
+    }
+
     /// Creates `asked` by an agent, with approvals; `mine` by an editor; and pools and a configuration, admitted and
     /// not.
     private func furnish() async throws {

@@ -48,6 +48,7 @@ extension ContractSuite {
             try await AdmissionFixture.open { fixture in
                 let group = "system:serviceaccounts:interlock-system"
                 try await fixture.bind("cluster-admin", to: group)
+                try await fixture.awaitRightToListSecrets(of: .controller)
                 for row in AdmissionRow.kinds { try await fixture.check(row) }
             }
         }
