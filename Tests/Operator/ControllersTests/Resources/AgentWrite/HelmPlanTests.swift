@@ -145,4 +145,13 @@ struct HelmPlanTests {
                 try await stage.create(WriteStage.workload("news", replicas: 1), WriteStage.deployment).refusal != nil)
         }
     }
+
+    @Test("a rollback repeats an approved hook under only one other name")
+    func earlierHook() {
+        let commands = HelmCommands()
+        let answers = ["migrate-1", "migrate-1", "migrate-7"].map {
+            commands.claim(earlierName: $0, ofHook: "job", in: "task")
+        }
+        #expect(answers == [true, true, false])
+    }
 }

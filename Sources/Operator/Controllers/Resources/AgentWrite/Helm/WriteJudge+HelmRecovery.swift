@@ -71,18 +71,25 @@ extension WriteJudge {
                     ?? task.status.admission?.at,
                 now - start < WriteMachine.timeout.duration
             else { return false }
-            if requested.createsHook, deletesHook { return true }
-            // A hook can run for the upgrade and for its rollback, which takes it from the earlier revision.
-            let repeatsHook: Bool =
-                requested.createsHook
-                && task.status.plan.map { plan in
-                    [[], plan.changes.flatMap(\.differences)].map { part.upgraded(to: requested.target, by: $0) }
-                        .contains {
-                            plan.changes.contains(where: $0.isPlanned)
-                        }
-                } == true
-            return objectives.contains(task.spec.objective)
-                && (repeatsHook || part.reverses(requested, admitted: admitted))
+            guard
+                (requested.createsHook && deletesHook)
+                    || (objectives.contains(task.spec.objective)
+                        && (part.repeats(hook: requested, of: task.status.plan)
+                            || part.reverses(requested, admitted: admitted)))
+            else { return false }
+            return requested.target.name == part.target.name
+                || context.helmCommands.claim(
+                    earlierName: part.target.name, ofHook: requested.name, in: task.metadata.uid)
+        }
+    }
+}
+
+extension ObjectWrite {
+    /// A hook can run for the upgrade and for its rollback, which takes it from the earlier revision.
+    fileprivate func repeats(hook: RequestedWrite, of plan: PlanStatus?) -> Bool {
+        guard hook.createsHook, let changes = plan?.changes else { return false }
+        return [[], changes.flatMap(\.differences)].contains {
+            changes.contains(where: upgraded(to: hook.target, by: $0).isPlanned)
         }
     }
 }
