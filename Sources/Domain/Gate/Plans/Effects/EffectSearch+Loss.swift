@@ -36,6 +36,10 @@ extension EffectSearch {
         }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         let isRelabeled: Bool = labels.map { $0 != PodView.template(in: change.before).labels } ?? false
+        // Beside the deletion of one of its pods, which becomes known later, a StatefulSet's rollout can leave fewer pods.
+        if loss.kind == .statefulSet, loss.cause == .rollout, !loss.turnover.stopped.isEmpty {
+            _ = answer(to: .budgets)
+        }
         // A budget does not hold a workload that is deleted.
         guard loss.turnover.remaining < loss.baseline.remaining || (isRelabeled && !loss.turnover.stopped.isEmpty),
             !isDeletion || loss.cause == .deletion
