@@ -5,7 +5,7 @@ import time
 
 from api import make, require, seconds, until
 from machines import node_pool
-from observer import GPU_HOURLY
+from observer import GPU_HOURLY, cost_of
 from plots import TAKEOVERS
 from team import GRACE, Team, patiently
 
@@ -57,6 +57,18 @@ class EndStory(Team):
 
     def cost(self):
         return self.observer.bill(self.name) or self.observer.cost(self.name)
+
+    def measurable_cost(self):
+        """Nobody knows for whom an unused node was launched, so its cost must not end a grant."""
+        return self.cost() - cost_of(self.observer.unused(self.name))
+
+    def expect_unused_nodes_assumed(self):
+        def is_watched(life):
+            return not any(start - 15 < life.bound < end + 15 for start, end in self.world.outages)
+
+        gone = [life for life in self.observer.unused(self.name) if 0 < life.gone < time.time() - 30]
+        cost, assumed = cost_of(filter(is_watched, gone)), float(self.status(self.grant)["grant"]["assumed"])
+        require(assumed >= cost - 0.1, f"unused nodes cost {cost:.2f}, and the grant assumes {assumed:.2f}")
 
     def expect_bill(self, plan):
         """The nodes cost no more than the approver read."""
@@ -193,7 +205,8 @@ class EndStory(Team):
             return ordered_at
         if self.plot.end == "money":
             # The meter counts whole seconds for each pod.
-            until("the money is spent", lambda: self.cost() >= self.money, self.length * 3)
+            until("the money is spent", lambda: self.measurable_cost() >= self.money, self.length * 3)
+            self.expect_unused_nodes_assumed()
             return time.time()
         earliest, latest = self.asked_at + self.length, self.started_at + self.length
         if self.plot.is_granted:

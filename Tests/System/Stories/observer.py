@@ -28,7 +28,7 @@ def cost_of(lives):
 
 class Observer:
     def __init__(self, client):
-        self.lives, self.machines = {}, {}
+        self.lives, self.machines, self.used = {}, {}, set()
         # By namespace. Each gets the changes of pods in the order in which they happened.
         self.listeners = {}
         self.pods = Watch(client, "Pod", self.note)
@@ -36,7 +36,7 @@ class Observer:
 
     def note_node(self, node, is_gone):
         new = Life(node["metadata"]["labels"].get("fleet"), "node", 8, bound=time.time())
-        life = self.machines.setdefault(node["metadata"]["uid"], new)
+        life = self.machines.setdefault(node["metadata"]["name"], new)
         if is_gone:
             life.gone = time.time()
 
@@ -46,6 +46,7 @@ class Observer:
         life = self.lives.setdefault(metadata["uid"], new)
         if pod["spec"].get("nodeName"):
             life.bound = life.bound or now
+            self.used.add(pod["spec"]["nodeName"])
         if is_gone or "deletionTimestamp" in metadata:
             life.deleted = life.deleted or now
         if is_gone or pod["status"]["phase"] in ("Succeeded", "Failed"):
@@ -67,6 +68,9 @@ class Observer:
 
     def machines_of(self, fleet):
         return [life for life in list(self.machines.values()) if life.namespace == fleet]
+
+    def unused(self, fleet):
+        return [life for name, life in list(self.machines.items()) if life.namespace == fleet and name not in self.used]
 
     def bill(self, fleet):
         return cost_of(self.machines_of(fleet))

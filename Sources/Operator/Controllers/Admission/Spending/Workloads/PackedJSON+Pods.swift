@@ -20,7 +20,8 @@ extension PackedJSON {
         else { return nil }
         for field in ["nodeSelector", "resources"] { needed[field] = spec[field]?.value }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
-        for field in ["tolerations", "affinity", "topologySpreadConstraints"] where nodeOfPod == nil {
+        let mayNeedNode: Bool = nodeOfPod == nil || string(at: "metadata", "deletionTimestamp") != nil
+        for field in ["tolerations", "affinity", "topologySpreadConstraints"] where mayNeedNode {
             needed[field] = spec[field]?.value
         }
         // The namespace only matters for claims.

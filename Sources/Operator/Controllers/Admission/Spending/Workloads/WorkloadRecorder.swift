@@ -158,7 +158,17 @@ actor WorkloadRecorder {
             guard let template = object.podTemplate else {
                 return await record(withoutDevices: object, as: key)
             }
-            let pod = pod(object, await self.template(template, key))
+            var pod = pod(object, await self.template(template, key))
+            // Karpenter launches a node for the pods that it evicts, although a Job may replace them only after that has left again.
+            if pod.stopsWithin != nil,
+                let eviction = object["status"]?["conditions"]?.elements?.first(where: {
+                    $0.string(at: "type") == "DisruptionTarget"
+                })
+            {
+                pod.waitsSince = eviction.string(at: "lastTransitionTime").flatMap(Timestamp.init(parsing:)).map {
+                    $0 + .seconds(-10)
+                }
+            }
             if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (object, resource) }
             update(key) { [now = context.now()] in $0.set(pod, for: key, at: now) }
         case .workloads where object.string(at: "metadata", "deletionTimestamp") == nil:
