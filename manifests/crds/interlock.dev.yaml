@@ -146,7 +146,7 @@ spec:
                           description: Name of the target, in the task's namespace.
                           type: string
                           minLength: 1
-                          maxLength: 253
+                          maxLength: 1024
                           pattern: ^[^/%\x00-\x1f\x7f]+$
                       required:
                       - kind
@@ -154,8 +154,8 @@ spec:
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                         message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
-                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
-                        message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
+                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                        message: name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                     operation:
                       description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                       type: string
@@ -375,7 +375,7 @@ spec:
                           description: Name of the target, in the task's namespace.
                           type: string
                           minLength: 1
-                          maxLength: 253
+                          maxLength: 1024
                           pattern: ^[^/%\x00-\x1f\x7f]+$
                       required:
                       - kind
@@ -383,8 +383,8 @@ spec:
                       x-kubernetes-validations:
                       - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                         message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
-                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
-                        message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
+                      - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                        message: name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                     verb:
                       description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                       type: string
@@ -2790,6 +2790,12 @@ spec:
                     type: string
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
+                  unusedNodes:
+                    description: Nodes that its pods probably launched, and on which no pod has run.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
                   hourly:
                     description: Hourly cost of its running pods.
                     type: string
@@ -14479,7 +14485,7 @@ spec:
                                   description: Name of the target, in the task's namespace.
                                   type: string
                                   minLength: 1
-                                  maxLength: 253
+                                  maxLength: 1024
                                   pattern: ^[^/%\x00-\x1f\x7f]+$
                               required:
                               - kind
@@ -14487,8 +14493,8 @@ spec:
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                                 message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
-                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
-                                message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
+                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                                message: name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                             operation:
                               description: 'Apply changes or creates the target. Delete deletes it. Run runs a Job and waits until it has ended. Default: Apply.'
                               type: string
@@ -14708,7 +14714,7 @@ spec:
                                   description: Name of the target, in the task's namespace.
                                   type: string
                                   minLength: 1
-                                  maxLength: 253
+                                  maxLength: 1024
                                   pattern: ^[^/%\x00-\x1f\x7f]+$
                               required:
                               - kind
@@ -14716,8 +14722,8 @@ spec:
                               x-kubernetes-validations:
                               - rule: has(self.apiVersion) || self.kind in ['GPUNodePool', 'AgentConfig']
                                 message: kind must be GPUNodePool or AgentConfig; for any other kind, also set apiVersion, such as apps/v1
-                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
-                                message: name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
+                              - rule: self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                                message: name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit
                             verb:
                               description: Create, Update, Delete, or Connect for exec, attach, port-forward and proxy.
                               type: string

@@ -26,6 +26,7 @@ package struct GrantStatus: SchemaObject {
     package var spent: Money = .zero
     package var assumed: Money = .zero
     package var unsettled: Money?
+    package var unusedNodes: [String] = []
     package var hourly: Money = .zero
     package var gpus: Int = 0
     package var queued: Int?
@@ -67,6 +68,9 @@ package struct GrantStatus: SchemaObject {
         .optional(
             "unsettled", \.unsettled,
             "Cost after the counted time of pods that have ended since, and of their empty nodes."),
+        .collection(
+            "unusedNodes", \.unusedNodes, "Nodes that its pods probably launched, and on which no pod has run.",
+            .atomicItems),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
         .observed("gpus", \.gpus, "GPUs of its unfinished workloads, without those that wait in a queue."),
         .optional(

@@ -136,20 +136,42 @@ struct SharedNodeTests {
         #expect(grant.spent == .zero)
     }
 
-    @Test("a node that never loses its startup taint is assumed spend while its pod waits")
-    func unusableNode() {
+    @Test(
+        "a node that never loses its startup taint is assumed spend for as long as it exists",
+        arguments: [false, true], [false, true])
+    func unusableNode(isJobReplaced: Bool, restarts: Bool) {
         var (world, grant) = (Self.world(), GrantStatus())
         (grant.through, grant.countsNodes, grant.objects) = (world.now, true, ["uid": "Job/train"])
-        world.workloads.podsWatchedSince = world.now
-        world.run("one", PodWorld.pod(gpus: 1, Self.fleet), on: nil, owner: WorkloadID(.job, "train"))
-        world.addNode(
-            "auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: world.now,
-            taints: [["key": "example.com/driver", "effect": "NoSchedule"]])
-        for seconds in [605, 1_200, 1_800] {
-            world.now = world.now + .seconds(seconds)
-            grant = GrantMeter(grant, in: "shop", leases: [], Snapshot(world.context)).status
+        let start = world.now
+        func list() {
+            world.workloads.podsWatchedSince = world.now
+            world.run("one", PodWorld.pod(gpus: 1, Self.fleet), on: nil, owner: WorkloadID(.job, "train"))
+            world.addNode(
+                "auto", "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: start,
+                taints: [["key": "example.com/driver", "effect": "NoSchedule"]])
         }
-        #expect(grant.assumed == Money(48) && grant.spent == .zero)
+        func pass(_ seconds: Int) -> GrantMeter {
+            world.now = world.now + .seconds(seconds)
+            let meter = GrantMeter(grant, in: "shop", leases: [], Snapshot(world.context))
+            grant = meter.status
+            return meter
+        }
+        list()
+        _ = pass(605)
+        if isJobReplaced {
+            world.delete(pod: "one")
+            world.run("two", PodWorld.pod(gpus: 1, Self.fleet), on: nil, owner: WorkloadID(.job, "train"))
+        }
+        _ = pass(1_200)
+        if restarts {
+            world.workloads = Self.world().workloads
+            list()
+        }
+        var meter = pass(1_800)
+        // A restart assumes the five seconds that were not stored yet.
+        #expect(grant.assumed.text == (restarts ? "48.07" : "48.00") && grant.spent == .zero)
+        meter.decide(isRevoked: true, by: "alice", leases: [], at: world.now)
+        #expect(meter.status.report?.contains("check that auto leaves") == true)
     }
 
     private static func hourly(of pod: JSONValue, replicas: Int = 1, flavors: [JSONValue] = [], in world: PodWorld)

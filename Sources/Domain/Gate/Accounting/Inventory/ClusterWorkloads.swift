@@ -171,7 +171,7 @@ package struct ClusterWorkloads: Sendable {
         let new = node.map { KnownNode($0, nodePools, after: nodes[name]) } ?? nodes[name].map { $0.deleted(at: now) }
         guard new != nodes[name] else { return false }
         let wasFixed: Bool = !mayBeShared(node: name)
-        if let new { noteUse(of: new, at: now) }
+        if let new { noteUse(of: new) }
         nodes[name] = new
         if new?.mayBeAutoscaled != true {
             tenants[name] = nil
@@ -192,15 +192,14 @@ package struct ClusterWorkloads: Sendable {
         return true
     }
 
-    private mutating func noteUse(of known: KnownNode, at now: Timestamp) {
+    private mutating func noteUse(of known: KnownNode) {
         let name: String = known.node.name
         guard known.deletedAt == nil else { return unused.remove(known) }
-        // An older node may have had pods that were never seen, or are forgotten.
-        let isNew: Bool =
-            known.node.createdAt.map { created in
-                now - created < NodeTenants.launchTime && podsWatchedSince.map { $0.second <= created.second } == true
-            } ?? false
-        if isNew, known.mayBeShared, known.emptyTime != nil, tenants[name] == nil { unused.present[name] = known }
+        // The pods of a node that was known before can have been forgotten.
+        let isNew: Bool = nodes[name].map { !$0.mayBeShared || $0.deletedAt != nil } ?? true
+        if isNew || unused.present[name] != nil, known.mayBeShared, tenants[name] == nil {
+            unused.present[name] = known
+        }
     }
 
     /// - Parameter object: a NodePool of Karpenter; nil if it was deleted.
@@ -210,6 +209,7 @@ package struct ClusterWorkloads: Sendable {
         guard nodePools[name]?.template != new?.template else { return false }
         let emptyTime: Duration? = nodePools[name]?.template.emptyTime
         nodePools[name] = new
+        if new != nil { unused.present = unused.present.mapValues { KnownNode($0.node, nodePools, after: $0) } }
         // The nodes of a deleted NodePool cost the same until they are gone.
         if let new, new.template.emptyTime != emptyTime {
             for (node, known) in nodes where known.node.origin.source == .nodePool(name) {

@@ -1,12 +1,12 @@
 import InterlockAPI
 import KubeCore
 
-/// Autoscaled accelerator nodes that have never had a pod, and the pods for which they were probably launched.
+/// Autoscaled accelerator nodes on which no pod was seen, and the pods for which they were probably launched.
 ///
 /// No autoscaler records its reason, so their cost is only assumed. A node is charged once it has left or its launch time is over,
 /// because until then a pod can still arrive and pay for its start.
 struct UnusedNodes: Sendable {
-    /// A pod for which the scheduler has found no node.
+    /// A pod for which the scheduler has found no node, or that is being evicted.
     struct Waiter: Sendable {
         let namespace: String
         /// The pod, followed by its owners.
@@ -25,11 +25,21 @@ struct UnusedNodes: Sendable {
         }
     }
 
+    /// What the nodes of one grant cost.
+    struct Bill {
+        var due: Money = .zero
+        /// What is certain to follow after the period.
+        var later: Money = .zero
+        /// Those that outlast the period.
+        var names: [String] = []
+    }
+
+    private static let mostNames: Int = 256
     private static let mostWaiters: Int = 256
 
     /// Those that still exist.
     var present: [String: KnownNode] = [:]
-    private var gone: [(node: KnownNode, cause: Waiter)] = []
+    private var gone: [(node: KnownNode, cause: Waiter?)] = []
     /// Pods that were deleted or found room on an older node, the latest last.
     private var waiters: [Waiter] = []
     /// Those that still wait, as they do if their node never becomes usable.
@@ -46,7 +56,7 @@ struct UnusedNodes: Sendable {
 
     mutating func remove(_ node: KnownNode) {
         guard present.removeValue(forKey: node.node.name) != nil else { return }
-        if let cause = cause(of: node) { gone.append((node, cause)) }
+        gone.append((node, cause(of: node)))
     }
 
     private func cause(of node: KnownNode) -> Waiter? {
@@ -60,22 +70,29 @@ struct UnusedNodes: Sendable {
         waiters.removeAll { ($0.until ?? time) + NodeTenants.launchTime < oldest }
     }
 
-    /// For each node that the pods of a namespace have launched in vain: what to charge for a period, and what is left after it.
-    func costs(in namespace: String, during period: ClosedRange<Timestamp>, prices: PriceTable, at now: Timestamp)
-        -> [(chain: [WorkloadID], due: Money, later: Money)]
-    {
+    /// - Parameters:
+    ///   - earlier: the names in the last bill. A new controller has not seen the pods that launched these nodes.
+    ///   - isOwn: whether a pod belongs to the grant.
+    func bill(
+        during period: ClosedRange<Timestamp>, continuing earlier: [String], _ context: GateContext,
+        isOwn: (Waiter) -> Bool
+    ) -> Bill {
         let hasWaiters: Bool =
-            waiters.contains { $0.namespace == namespace } || pending.keys.contains { $0.namespace == namespace }
-        let existing: [(node: KnownNode, cause: Waiter)] = (hasWaiters ? present : [:]).values.compactMap { known in
-            cause(of: known).map { (known, $0) }
+            !present.isEmpty && (waiters.contains(where: isOwn) || pending.values.contains(where: isOwn))
+        let existing: [KnownNode] = present.values.filter {
+            earlier.contains($0.node.name) || (hasWaiters && cause(of: $0).map(isOwn) == true)
         }
-        return (gone + existing).compactMap { known, cause in
-            guard cause.namespace == namespace, let created = known.node.createdAt, let emptyTime = known.emptyTime,
-                let hourly = prices.hourly(ofWhole: known.node.machine)
-            else { return nil }
-            let launched: Timestamp = created + NodeTenants.launchTime
-            let end: Timestamp = min(
-                known.deletedAt ?? max(now, created + emptyTime), max(launched, cause.until ?? now) + emptyTime)
+        let deleted: [KnownNode] = gone.filter { earlier.contains($0.node.node.name) || $0.cause.map(isOwn) == true }
+            .map(\.node)
+        var bill = Bill()
+        for known in deleted + existing {
+            guard let created = known.node.createdAt, let emptyTime = known.emptyTime,
+                let hourly = context.prices.hourly(ofWhole: known.node.machine)
+            else { continue }
+            // No pod pays for the start of a node that is older than the watch, so there is nothing to wait for.
+            let isOlder: Bool = created.second < context.commitments.existing.podsWatchedSince?.second ?? .min
+            let launched: Timestamp = isOlder ? created : created + NodeTenants.launchTime
+            let end: Timestamp = known.deletedAt ?? max(context.now, created + emptyTime)
             func cost(until time: Timestamp) -> Money {
                 hourly.scaled(by: max(0, min(time, end).second - created.second), over: 3_600)
             }
@@ -83,7 +100,11 @@ struct UnusedNodes: Sendable {
                 time < min(known.deletedAt ?? launched, launched) ? .zero : cost(until: time)
             }
             let sum: Money = charged(at: period.upperBound)
-            return (cause.chain, sum - charged(at: period.lowerBound), cost(until: end) - sum)
+            bill.due = bill.due + sum - charged(at: period.lowerBound)
+            bill.later = bill.later + cost(until: end) - sum
+            if known.deletedAt.map({ $0 > period.upperBound }) ?? true { bill.names.append(known.node.name) }
         }
+        bill.names = Array(bill.names.sorted().prefix(Self.mostNames))
+        return bill
     }
 }

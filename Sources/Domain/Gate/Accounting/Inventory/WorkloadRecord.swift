@@ -66,7 +66,7 @@ package struct PodRecord: Sendable, Equatable {
     package var from: Timestamp?
     /// When it finished or was deleted.
     package var until: Timestamp?
-    /// Since when the scheduler finds no node for it.
+    /// Since when the scheduler finds no node for it, or an autoscaler evicts it.
     package var waitsSince: Timestamp?
     /// The grace period with which it is being deleted.
     package var stopsWithin: Int32?

@@ -104,16 +104,15 @@ package struct GrantMeter: Sendable {
     private mutating func assumeUnusedNodes(
         of owners: Set<WorkloadID>, in namespace: String, through: Timestamp, _ context: GateContext
     ) {
-        let unused: UnusedNodes = context.commitments.existing.unused
-        for node in unused.costs(
-            in: namespace, during: status.through...through, prices: context.prices, at: context.now)
-        {
-            // The lease of a deleted workload can be forgotten before its node has even started.
-            let isOwn: Bool = node.chain.contains {
-                owners.contains($0) || status.objects.values.contains("\($0.kind.name)/\($0.name)")
-            }
-            if isOwn { (status.assumed, unusedNodes) = (status.assumed + node.due, unusedNodes + node.later) }
+        // The lease of a deleted workload can be forgotten before its node has even started.
+        let titles: Set<String> = Set(status.objects.values)
+        let bill: UnusedNodes.Bill = context.commitments.existing.unused.bill(
+            during: status.through...through, continuing: status.unusedNodes, context
+        ) { pod in
+            pod.namespace == namespace
+                && pod.chain.contains { owners.contains($0) || titles.contains("\($0.kind.name)/\($0.name)") }
         }
+        (status.assumed, unusedNodes, status.unusedNodes) = (status.assumed + bill.due, bill.later, bill.names)
     }
 
     private mutating func charge(_ cost: Money, to owner: WorkloadID, untilNow: Money) {
@@ -177,8 +176,14 @@ package struct GrantMeter: Sendable {
         let kept: [String] = keptNodes.sorted { $0.value > $1.value }.prefix(3).map {
             "\($0.kind.name) \($0.name), which it does not end, keeps an accelerator node for \($1.text) \(status.currency ?? "") per hour"
         }
-        let parts: [String] =
+        var parts: [String] =
             [status.reportText] + (emptyNodes.isEmpty ? [] : ["at its end, its empty nodes had yet to leave"]) + kept
+        if let name = status.unusedNodes.first {
+            let count: String = NumberText.count(status.unusedNodes.count, "node")
+            parts.append(
+                "\(count) without any pod still existed, so check that \(name)\(status.unusedNodes.count > 1 ? " and the others leave" : " leaves")"
+            )
+        }
         (status.report, status.delay) = (parts.joined(separator: "; "), nil)
     }
 

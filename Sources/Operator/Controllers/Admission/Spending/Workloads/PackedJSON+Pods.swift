@@ -86,6 +86,13 @@ extension PackedJSON {
             .string(at: "lastTransitionTime")
     }
 
+    /// Nil unless it is terminating after an eviction or a preemption.
+    var evictionTimeOfPod: String? {
+        guard integer(at: "metadata", "deletionGracePeriodSeconds") != nil else { return nil }
+        return self["status"]?["conditions"]?.elements?.first { $0.string(at: "type") == "DisruptionTarget" }?
+            .string(at: "lastTransitionTime")
+    }
+
     /// The end of its last container, or else the last change of a condition. These times are in UTC, so they sort as
     /// text.
     var endTimeOfPod: String? {

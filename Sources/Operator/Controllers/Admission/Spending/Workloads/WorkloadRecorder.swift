@@ -160,14 +160,8 @@ actor WorkloadRecorder {
             }
             var pod = pod(object, await self.template(template, key))
             // Karpenter launches a node for the pods that it evicts, although a Job may replace them only after that has left again.
-            if pod.stopsWithin != nil,
-                let eviction = object["status"]?["conditions"]?.elements?.first(where: {
-                    $0.string(at: "type") == "DisruptionTarget"
-                })
-            {
-                pod.waitsSince = eviction.string(at: "lastTransitionTime").flatMap(Timestamp.init(parsing:)).map {
-                    $0 + .seconds(-10)
-                }
+            if let time = object.evictionTimeOfPod.flatMap(Timestamp.init(parsing:)) {
+                pod.waitsSince = time + .seconds(-10)
             }
             if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (object, resource) }
             update(key) { [now = context.now()] in $0.set(pod, for: key, at: now) }
