@@ -45,7 +45,7 @@ public struct ChangeTarget: SchemaObject {
             "Kind of the target: GPUNodePool, AgentConfig, or another kind that a policy and the controller's role allow.",
             .minimumLength(1), .maximumLength(63)),
         .required(
-            "name", \.name, "Name of the target, in the task's namespace.", .minimumLength(1), .maximumLength(253),
+            "name", \.name, "Name of the target, in the task's namespace.", .minimumLength(1), .maximumLength(1_024),
             .pattern(#"^[^/%\x00-\x1f\x7f]+$"#)),
     ]
 
@@ -56,9 +56,9 @@ public struct ChangeTarget: SchemaObject {
         ),
         // For these kinds, Kubernetes accepts any name that fits into a path, such as `web:leaderelection`.
         SchemaRule(
-            "self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')",
+            "self.kind in ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding', 'PodDisruptionBudget'] || self.name.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')",
             message:
-                "name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit"
+                "name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit"
         ),
     ]
 }

@@ -56,7 +56,7 @@ struct BrokenRule: Sendable, CustomTestStringConvertible {
             [add("/spec/changes/0/target/kind", "Deployment")]),
         BrokenRule(
             AgentTask.kind,
-            "name must consist of lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit",
+            "name must consist of at most 253 lowercase letters, digits, hyphens and dots, and begin and end with a letter or digit",
             [add("/spec/changes/0/target/name", "a:b")]),
         BrokenRule(
             AgentTask.kind, "a change cannot depend on itself", [add("/spec/changes/0/dependsOn", ["more-h100"])]),
