@@ -48,7 +48,7 @@ struct TurnoverTests {
                 let owner: JSONValue =
                     isSet
                     ? ["apiVersion": "apps/v1", "kind": kind.json, "name": "web"]
-                    : ["kind": "ReplicaSet", "name": "web-\(image)".json]
+                    : ["apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-\(image)".json]
                 return owned(
                     "Pod", "web-\(index)", by: owner, revision: image,
                     ["status": ["conditions": [["type": "Ready", "status": image == "bad" ? "False" : "True"]]]])
@@ -323,6 +323,21 @@ struct TurnoverTests {
         var live = try Live("Deployment", pods: ["old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 24}")
         for index in 0..<2 { live.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
         #expect(live.decide(Live.template("new", gpus: 8)) == expected)
+    }
+
+    @Test(
+        "so does a deleted pod, unless its replacement waits for it",
+        arguments: [
+            ("Deployment", 30, Decision.allow), ("Deployment", 120, .requireApproval), ("StatefulSet", 120, .allow),
+        ])
+    func slowDeletion(kind: String, grace: Int, expected: Decision) throws {
+        let world = try Live(kind, pods: ["old", "old"], gpus: 8, policy: "bounds: {maxGPUs: 15}").world
+        var pod = try #require(world.neighbors?.first)
+        pod["spec"] = Live.template("old", gpus: 8)[path: "template", "spec"]?.merging(patch: [
+            "nodeName": "a", "terminationGracePeriodSeconds": grace.json,
+        ])
+        pod["status"]?["phase"] = "Running"
+        #expect(world.decide(ObjectWrite(deleting: pod)) == expected)
     }
 
     @Test("an undo needs no room for the pods that it keeps")

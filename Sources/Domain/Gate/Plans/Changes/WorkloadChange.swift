@@ -203,9 +203,11 @@ final class WorkloadChange: Sendable {
     /// Unlike `raises`, this includes the GPUs that a pool pays for.
     var addsGPUs: Bool { raises || (mayGrow && most.after.gpus > most.before.gpus) }
 
-    /// The GPUs outside of pools that its rollout takes for a while, or for good if the new pods never become ready.
+    /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
     var surgeGPUs: Int {
-        most.after.pods > 0 ? (most.after.gpusOutside * change.surgePods + most.after.pods - 1) / most.after.pods : 0
+        if change.isReplacedWhileStopping { return most.before.gpusOutside }
+        return most.after.pods > 0
+            ? (most.after.gpusOutside * change.surgePods + most.after.pods - 1) / most.after.pods : 0
     }
 
     /// Why the cost of an increase is not known.

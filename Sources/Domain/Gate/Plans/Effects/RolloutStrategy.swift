@@ -76,6 +76,13 @@ extension TargetChange {
             && PodView.template(in: before).spec["terminationGracePeriodSeconds"].podCount ?? 0 > LeavingPods.briefGrace
     }
 
+    /// The same for the deletion of one pod. Only a StatefulSet and a DaemonSet wait until it is gone.
+    var isReplacedWhileStopping: Bool {
+        kind == .pod && operation == .delete && ![nil, .statefulSet, .daemonSet].contains(state.owner)
+            && PodView(["status": state.status ?? [:]]).isWorking
+            && before?["terminationGracePeriodSeconds"].podCount ?? 0 > LeavingPods.briefGrace
+    }
+
     /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.
     var hasOnlyUnscheduledPods: Bool {
         guard case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) else {
