@@ -54,6 +54,11 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [verdictrecords/status]
   verbs: [patch]
+# Its UID is a part of the key for the hidden values in that record.
+- apiGroups: [""]
+  resources: [serviceaccounts]
+  resourceNames: [default]
+  verbs: [get]
 # It watches the ConfigMaps that it delivers to agents, and reads those that a change is about. It writes its own with the roles
 # interlock-records and interlock-delivery, and others only with a role from an admin.
 - apiGroups: [""]

@@ -198,7 +198,10 @@ extension ClusterSession {
 
     /// Without it, only the writes that have no hidden values can be rolled back, and the others say so.
     private func readableKeyHolder(in namespace: String) async throws -> JSONValue? {
-        do throws(APIError) { return try await client.keyHolderOfCreations(in: namespace) } catch {
+        let holder: ChangeTarget = RecordedWrite.keyHolder
+        do throws(APIError) {
+            return try await client.get(holder.kind.inVersion1, namespace: namespace, name: holder.name)
+        } catch {
             guard error.isNotFound || error.isForbidden else { throw error }
             return nil
         }

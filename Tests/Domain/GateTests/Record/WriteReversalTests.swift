@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Rolling back direct writes")
 struct WriteReversalTests {
-    private static let holder: JSONValue = ["metadata": ["uid": "of-the-root-certificate"]]
+    private static let holder: JSONValue = ["metadata": ["uid": "of-the-service-account"]]
 
     /// One object, and the agent's writes to it as they come back from a record.
     private struct Life {
@@ -136,14 +136,16 @@ struct WriteReversalTests {
         #expect(life.rollBack().remainders.isEmpty)
     }
 
-    @Test("a hidden value opens only with both the target and the namespace's ConfigMap")
+    @Test("a hidden value opens only with both the target and the namespace's ServiceAccount")
     func keys() throws {
         var life = Life(live: Self.deployment(["env A": 1]))
         try life.write(Self.deployment([:]))
         let other: JSONValue = ["metadata": ["uid": "guessed"]]
         for holder in [nil, other] {
             let reversal = WriteReversal(of: life.writes, live: life.live, holder: holder)
-            #expect(reversal.action == .none && reversal.remainders.first?.reason.contains("kube-root-ca.crt") == true)
+            #expect(
+                reversal.action == .none && reversal.remainders.first?.reason.contains("ServiceAccount default") == true
+            )
         }
         var forged = life.writes[0]
         forged.uidDigest = "guessed"
@@ -280,6 +282,6 @@ struct WriteReversalTests {
         let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new)
         #expect(write.locked(with: Self.holder).sealed != nil)
         #expect(write.locked(with: nil).sealed == nil)
-        #expect(write.locked(with: nil).omission?.contains("kube-root-ca.crt") == true)
+        #expect(write.locked(with: nil).omission?.contains("ServiceAccount default") == true)
     }
 }

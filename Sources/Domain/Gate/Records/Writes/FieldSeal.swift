@@ -49,15 +49,19 @@ struct FieldSeal {
 }
 
 extension RecordedWrite {
+    /// Kubernetes puts this ServiceAccount into every namespace. The roles `view` and `edit` can read it, but none of Interlock's
+    /// roles for people can, and no event has its UID.
+    package static let keyHolder: ChangeTarget = ChangeTarget(apiVersion: "v1", kind: "ServiceAccount", name: "default")
+
     /// The write as a record stores it.
     ///
-    /// - Parameter holder: the ConfigMap `RequestedWrite.keyHolderOfCreations`; nil if it is missing or cannot be read. The hidden
+    /// - Parameter holder: the object `keyHolder`; nil if it is missing or cannot be read. The hidden
     ///   values are then left out.
     package func locked(with holder: JSONValue?) -> RecordedWrite {
         var write: RecordedWrite = self
         if sealed != nil, holder == nil {
             write.sealed = nil
-            write.omission = "the controller could not read the ConfigMap \(RequestedWrite.keyHolderOfCreations)"
+            write.omission = "the controller could not read the ServiceAccount \(Self.keyHolder.name)"
             return write
         }
         write.sealed = sealed.flatMap { SealedBox.seal(Array($0.utf8), key: Self.key(of: holder)) }.map {

@@ -98,12 +98,12 @@ package struct WriteReversal: Sendable, Hashable {
         let seals: JSONValue? = write.unlocked(with: holder)
         guard let seals else {
             overwritten += write.changes.map { ChangedField.steps(of: $0.path) }
-            let name: String = RequestedWrite.keyHolderOfCreations
+            let name: String = RecordedWrite.keyHolder.name
             return keep(
                 write,
                 because: holder == nil
-                    ? "to decrypt its previous values, you need get on the ConfigMap \(name)"
-                    : "its previous values cannot be decrypted, because the ConfigMap \(name) was created again")
+                    ? "to decrypt its previous values, you need get on the ServiceAccount \(name)"
+                    : "its previous values cannot be decrypted, because the ServiceAccount \(name) was created again")
         }
         for field in write.changes {
             let steps: [String] = ChangedField.steps(of: field.path)

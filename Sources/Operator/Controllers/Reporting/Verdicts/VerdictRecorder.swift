@@ -99,9 +99,11 @@ actor VerdictRecorder {
     /// No record may get a hidden value without its second key.
     private func locking(_ writes: [RecordedWrite], in namespace: String) async throws -> [RecordedWrite] {
         guard writes.contains(where: { $0.sealed != nil }) else { return writes }
-        let key = ObjectKey(namespace: namespace, name: RequestedWrite.keyHolderOfCreations)
+        let key = ObjectKey(namespace: namespace, name: RecordedWrite.keyHolder.name)
         var holder: JSONValue?
-        do { holder = try await client.get(ResourceReference(kind: .configMap, key: key)) } catch let status as Status
+        do {
+            holder = try await client.get(ResourceReference(kind: RecordedWrite.keyHolder.kind.inVersion1, key: key))
+        } catch let status as Status
             where status.hasCode(.forbidden)
         {
             holder = nil
