@@ -15,6 +15,8 @@ package struct WriteRollback: Sendable {
     let replaced: String?
     /// The Secrets that an agent changed or deleted at about the same time. Interlock cannot restore them.
     let changedSecrets: Set<String>
+    /// The arguments of a rollback that includes the later writes to the same fields; nil if there are none.
+    let withLaterWrites: String?
     /// The paths of fields that must stay, each with the workload that needs it.
     var needed: [String: String] = [:]
     package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holder: nil)
@@ -63,8 +65,11 @@ package struct WriteRollback: Sendable {
 
     /// What the user should know besides the diff, as sentences.
     package var notes: [String] {
-        guard changesObject else { return [] }
         var notes: [String] = []
+        if let withLaterWrites, !reversal.remainders.isEmpty {
+            notes = ["An agent wrote these fields again. To roll that back too, run:", "interlock \(withLaterWrites)"]
+        }
+        guard changesObject else { return notes }
         if !stuckPods.isEmpty {
             let names: String = stuckPods.map(\.name).inWords
             notes.append("These pods started after the writes and are not ready, so they are replaced: \(names).")
@@ -97,6 +102,7 @@ package struct WriteRollback: Sendable {
         func identity(of entry: PassedWrites.Entry) -> [String] { object(of: entry) + [entry.write.uidDigest ?? ""] }
         let groups: [[String]: [PassedWrites.Entry]] = Dictionary(grouping: passed.entries, by: identity)
         let created: Set<[String]> = Set(passed.entries.filter { $0.write.verb == .create }.map(identity))
+        let selected: Set<String> = Set(passed.entries.map(\.write.id))
         let steps: [WriteRollback] = passed.entries.map(identity).withoutRepetition.compactMap { key in
             guard let entries = groups[key], let oldest = entries.last else { return nil }
             let replaced: PassedWrites.Entry? = passed.all.first {
@@ -107,9 +113,19 @@ package struct WriteRollback: Sendable {
                 $0.namespace == oldest.namespace && $0.write.kind == .secret && $0.write.verb != .create
                     && oldest.write.at - $0.write.at <= .seconds(3_600)
             }
+            let paths: [String] = entries.flatMap(\.write.changes).map { $0.path + "/" }
+            let later: [PassedWrites.Entry] = passed.all.prefix { $0.write.id != oldest.write.id }.filter { entry in
+                !selected.contains(entry.write.id) && identity(of: entry) == key
+                    && entry.write.changes.contains { field in
+                        paths.contains { $0.hasPrefix(field.path + "/") || field.path.hasPrefix($0) }
+                    }
+            }
+            var wider = Regression()
+            (wider.writes, wider.namespace) = ((later + entries).map(\.write.id), oldest.namespace)
             return WriteRollback(
                 namespace: oldest.namespace, writes: entries.map(\.write), replaced: replaced?.write.title,
-                changedSecrets: Set(secrets.map(\.write.name)))
+                changedSecrets: Set(secrets.map(\.write.name)),
+                withLaterWrites: later.isEmpty ? nil : wider.rollbackArguments)
         }
         func isEarly(_ step: WriteRollback) -> Bool {
             step.writes[0].kind == .configMap && step.writes.allSatisfy { $0.verb == .update }

@@ -367,7 +367,7 @@ struct WriteWatchTests {
         "an earlier write shares a regression unless its pods were ready for longer than the failure takes",
         arguments: [
             (10, 2, nil, false), (10, 0, nil, true), (60, 0, nil, true), (10, 2, 1, false), (10, 2, 20, true),
-            (60, 2, 20, false),
+            (60, 2, 20, false), (70, 2, 90, true),
         ] as [(Int, Int, Int?, Bool)])
     func twoWrites(gap: Int, updated: Int, crashesAfter: Int?, isShared: Bool) {
         var shop = Shop()
@@ -435,6 +435,7 @@ struct WriteWatchTests {
         shop.container["ports"] = [["name": "http", "containerPort": 80]]
         if isReplaced { shop.delete(service) } else { shop.write(["ports": [["name": "web", "containerPort": 80]]]) }
         shop.pass(60)
+        #expect(shop.reports.first?.regression.message.contains("cannot restore Service web") == isReplaced)
         #expect(shop.results["w1"]?.result == .regressed)
     }
 
@@ -523,5 +524,77 @@ struct WriteWatchTests {
         shop.write(from: before, to: shop.web)
         shop.pass(60)
         #expect(shop.results["w1"]?.message == "DaemonSet web selects no node")
+    }
+
+    @Test("a write that worked has that outcome, whether or not the next one fails", arguments: [true, false])
+    func clearedWrite(fails: Bool) {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.updated = 2
+        shop.pass(70)
+        shop.write(["image": "web:3"])
+        if fails { shop.pods.append(Self.pod(created: 70, Self.waiting("ErrImagePull"))) }
+        shop.pass(700)
+        #expect(["w1", "w2"].map { shop.results[$0]?.result } == [.noRegression, fails ? .regressed : .noRegression])
+    }
+
+    @Test("the time of init containers is no proof that a template works")
+    func slowInitialization() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.updated = 2
+        shop.pass(30)
+        shop.write(["args": ["--verbose"]])
+        let crash = Self.crashed(at: 70).merging(patch: ["lastState": ["terminated": ["startedAt": Self.time(55)]]])
+        let conditions: JSONValue = [["type": "Initialized", "status": "True", "lastTransitionTime": Self.time(55)]]
+        shop.pods.append(Self.pod(created: 30, crash, ["status": ["conditions": conditions]]))
+        shop.pass(100)
+        #expect(shop.reports.map(\.regression.writes) == [["w2", "w1"]])
+    }
+
+    @Test("new pods that were ready and then fail their probe are reported within two minutes")
+    func lateUnreadiness() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.pass(60)
+        let unready: JSONValue = [["type": "Ready", "status": "False", "lastTransitionTime": Self.time(60)]]
+        shop.pods = [Self.pod(ready: 5), Self.pod([:], ["status": ["conditions": unready]])]
+        shop.pass(120)
+        #expect(shop.results["w1"]?.message?.contains("stopped being ready") == true)
+    }
+
+    @Test(
+        "a late pod after a new ConfigMap is reported within two minutes, unless such pods always start slowly",
+        arguments: [5, 600])
+    func configurationFailsProbe(usualStart: Int) {
+        var shop = Shop()
+        shop.pods = Array(repeating: Self.pod(created: -3_600, ready: usualStart - 3_600), count: 2)
+        shop.editSettings()
+        shop.pods.append(Self.pod())
+        shop.pass(usualStart + 115)
+        #expect(shop.reports.map(\.regression.isDoubtful) == (usualStart == 5 ? [true] : []))
+    }
+
+    @Test("the undo of its own restart is a return, but another restart is not", arguments: [true, false])
+    func undoneRestart(isUndo: Bool) throws {
+        var world = try WriteWorld("{allow: [{actions: [Restart]}], autonomy: {circuitBreaker: {regressions: 1}}}")
+        var agent = AgentConfig(metadata: ObjectMeta(name: "helper"), spec: AgentConfigSpec())
+        agent.spec.riskClass = .changeMaking
+        func restart(from old: Int, to new: Int) -> ChangeRequest {
+            let objects = [old, new].map { second in
+                let metadata: JSONValue = ["annotations": ["kubectl.kubernetes.io/restartedAt": Self.time(second)]]
+                return WriteWorld.web().merging(patch: ["spec": ["template": ["metadata": metadata]]])
+            }
+            var request = world.request(ObjectWrite(from: objects[0], to: objects[1]))
+            request.agent = RequestingAgent(agent, admitted: agent.spec)
+            request.changes[0].state.restoresRevision = new < old
+            return request
+        }
+        world.record(restart(from: 0, to: 1))
+        var regression = Regression()
+        (regression.at, regression.writes, regression.policies) = (world.now, ["a"], ["guard"])
+        _ = agent.status.add(regression, breakers: ["guard": try CircuitBreaker(json: ["regressions": 1])])
+        let verdict = Gate.assess(restart(from: 1, to: isUndo ? 0 : 2), in: world.context).verdict
+        #expect(verdict.decision == (isUndo ? .allow : .requireApproval))
     }
 }

@@ -67,4 +67,22 @@ extension DirectWriteTests {
             #expect(try await shop.interlock("rollback", "write/unknown", "--yes", as: "admin").code == 1)
         }
     }
+
+    @Test("the rollback of a write that the agent has overwritten names a command that works")
+    func rollbackAfterSecondTry() async throws {
+        try await GuardedShop.run { shop, _ in
+            let before = try await web(of: shop)
+            for value in ["a", "b"] {
+                let change = try await patch(of: shop, ["env": [["name": "MODE", "value": value.json]]])
+                #expect(try await shop.refusal(of: change, to: "web") == nil)
+            }
+            let ids = try await shop.cluster.expect(
+                VerdictRecord.self, shop.key(VerdictRecord.name), to: "have two writes"
+            ) { $0.status.writes.count == 2 }.status.writes.map { "write/\($0.id)" }
+            let first = try await shop.interlock("rollback", ids[1], "--yes", as: "admin")
+            #expect(first.code == 1 && first.output.contains("rollback \(ids[0]) \(ids[1]) -n shop"), "\(first.output)")
+            #expect(try await shop.interlock("rollback", ids[0], ids[1], "--yes", as: "admin").code == 0)
+            #expect(try await web(of: shop)["spec"] == before["spec"])
+        }
+    }
 }

@@ -48,8 +48,15 @@ extension PodView {
         value?.stringValue.flatMap(Timestamp.init(parsing:))
     }
 
-    /// From its creation, as for its first start; nil if no container has crashed.
-    var timeToCrash: Duration? {
+    /// When its running containers stopped being ready. A pod that was never ready has a time from around their start instead.
+    var lostReadinessAt: Timestamp? {
+        guard !hasReadyContainers, let start = runningSince, let change = readinessChangedAt else { return nil }
+        return change - start >= .seconds(10) ? change : nil
+    }
+
+    /// From its creation, as for its first start; nil if no container has crashed or lost its readiness.
+    var timeToFailure: Duration? {
+        if let lostReadinessAt, let createdAt { return lostReadinessAt - createdAt }
         let condition: JSONValue? = object[path: "status", "conditions"]?.arrayValue?.first {
             $0["type"] == "Initialized"
         }

@@ -9,6 +9,8 @@ enum PodFailure: Sendable, Hashable {
     case crash(cause: String)
     case lostReadiness
     case neverReady
+    /// It takes much longer than the earlier pods did, which can be harmless.
+    case slowStart
     case unschedulable
 
     /// How long a new pod may take to become ready, unless there is a sign that it never will.
@@ -25,6 +27,7 @@ enum PodFailure: Sendable, Hashable {
         let usualStart: Duration?
         /// Whether no pod of the workload is ready.
         let isDown: Bool
+        let hasNewConfiguration: Bool
         let missingConfigMaps: [String]
         let unmountedPods: Set<String>
 
@@ -39,6 +42,7 @@ enum PodFailure: Sendable, Hashable {
         case .crash(let cause): "restarted (\(cause))"
         case .lostReadiness: "stopped being ready"
         case .neverReady: "did not become ready"
+        case .slowStart: "did not become ready in twice the usual time"
         case .unschedulable: "cannot be scheduled"
         }
     }
@@ -46,7 +50,7 @@ enum PodFailure: Sendable, Hashable {
     /// Whether the pod has failed before its program could run, or without it ever being ready.
     var isAtStart: Bool {
         switch self {
-        case .image, .unschedulable, .neverReady: true
+        case .image, .unschedulable, .neverReady, .slowStart: true
         case .start(let reason): reason != "CrashLoopBackOff"
         case .crash, .lostReadiness: false
         }
@@ -56,7 +60,7 @@ enum PodFailure: Sendable, Hashable {
     var dependsOnConfiguration: Bool {
         switch self {
         case .image, .unschedulable: false
-        case .start, .crash, .lostReadiness, .neverReady: true
+        case .start, .crash, .lostReadiness, .neverReady, .slowStart: true
         }
     }
 
@@ -73,7 +77,7 @@ enum PodFailure: Sendable, Hashable {
             self = .crash(cause: crash.cause)
         } else if reasons.contains("CrashLoopBackOff") {
             self = .start(reason: "CrashLoopBackOff")
-        } else if !pod.hasReadyContainers, let failure = Self.failure(ofUnready: pod, isNew, background, at: now) {
+        } else if !pod.hasReadyContainers, let failure = Self.failure(ofUnready: pod, background, at: now) {
             self = failure
         } else {
             return nil
@@ -87,7 +91,7 @@ enum PodFailure: Sendable, Hashable {
         "CreateContainerConfigError", "CreateContainerError", "RunContainerError", "PostStartHookError",
     ]
 
-    private static func failure(ofUnready pod: PodView, _ isNew: Bool, _ background: Background, at now: Timestamp)
+    private static func failure(ofUnready pod: PodView, _ background: Background, at now: Timestamp)
         -> PodFailure?
     {
         let age: Duration = now - max(pod.createdAt ?? now, background.since)
@@ -110,14 +114,15 @@ enum PodFailure: Sendable, Hashable {
         // The kubelet restarts a container that exceeds the time of its startup probe.
         let statuses: [JSONValue] = pod.object[path: "status", "containerStatuses"]?.arrayValue ?? []
         if statuses.contains(where: { $0["started"] == false }) { return nil }
-        if !isNew, let change = pod.readinessChangedAt, change >= background.since, change > start {
+        if let change = pod.lostReadinessAt, change >= background.since {
             return now - change >= margin ? .lostReadiness : nil
         }
-        return now - start >= patience(for: pod, background) ? .neverReady : nil
+        return failure(ofStarting: pod, after: now - start, background)
     }
 
     /// A failing readiness probe looks the same for a broken server as for one that loads a model.
-    private static func patience(for pod: PodView, _ background: Background) -> Duration {
+    private static func failure(ofStarting pod: PodView, after time: Duration, _ background: Background) -> PodFailure?
+    {
         let containers: [JSONValue] = pod.spec["containers"]?.arrayValue ?? []
         let delay: Int = containers.compactMap { $0[path: "readinessProbe", "initialDelaySeconds"].podCount }.max() ?? 0
         let usual: Duration = (background.usualStart ?? .zero) * 2 + .seconds(delay) + margin
@@ -125,8 +130,9 @@ enum PodFailure: Sendable, Hashable {
         // Earlier pods without a probe were ready immediately, however long they loaded.
         let isUsualKnown: Bool = background.usualStart != nil && !background.aspects.contains(.newProbe)
         let isOnlyProbe: Bool = background.changesProbe && !background.aspects.contains(.program)
-        let isSuspect: Bool =
-            isOnlyProbe ? isUsualKnown || !mayLoadModel : background.isDown && isUsualKnown && !mayLoadModel
-        return isSuspect ? usual : max(usual, longestStart)
+        guard time >= usual else { return nil }
+        if time >= longestStart || (isOnlyProbe && (isUsualKnown || !mayLoadModel)) { return .neverReady }
+        let isOnlyConfiguration: Bool = background.hasNewConfiguration && !background.aspects.contains(.program)
+        return isUsualKnown && !mayLoadModel && (background.isDown || isOnlyConfiguration) ? .slowStart : nil
     }
 }

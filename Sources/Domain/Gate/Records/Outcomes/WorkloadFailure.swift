@@ -47,6 +47,7 @@ struct WorkloadFailure {
         let background = PodFailure.Background(
             since: since, aspects: aspects,
             usualStart: baselines.compactMap(\.startSeconds).max().map { .seconds($0) }, isDown: serving == 0,
+            hasNewConfiguration: writes.contains { $0.kind == .configMap },
             missingConfigMaps: workload.missingConfigMaps, unmountedPods: workload.refused)
         let failures: [PodFailure] = workload.pods.compactMap { PodFailure(of: $0, background, at: now) }
         let hasLostPods: Bool = serving < min(before.ready, workload.desired)
@@ -59,6 +60,7 @@ struct WorkloadFailure {
             let count: String = NumberText.count(failures.count { $0 == failure }, "pod")
             text = "\(count) of \(workload.title) \(failure.text), with \(workload.readiness)"
             if failure.dependsOnConfiguration { doubt = otherChange(since: since, toTemplate: left) }
+            if failure == .slowStart { doubt = doubt ?? "it may still be starting, which a startup probe would show" }
             // The template has worked, so something that only new pods read has probably changed.
             if let rolledOutAt, !writes.contains(where: { $0.kind == .configMap }),
                 workload.pods.allSatisfy({
@@ -102,7 +104,8 @@ struct WorkloadFailure {
         guard failure != .lostReadiness else { return }
         // A container that takes a while to crash has not shown by its readiness that its template works.
         let proof: Duration =
-            failure?.isAtStart == false ? (workload.pods.compactMap(\.timeToCrash).max() ?? .zero) + .seconds(5) : .zero
+            failure?.isAtStart == false
+            ? (workload.pods.compactMap(\.timeToFailure).max() ?? .zero) + .seconds(5) : .zero
         let own: [RecordedWrite] = writes.filter(\.replacesPods)
         let first: RecordedWrite? = Array(zip(own, own.dropFirst())).last { earlier, later in
             (later.changesWhatPodsRun || writes.contains { $0.kind == .configMap && $0.at > earlier.at })
@@ -186,9 +189,11 @@ extension Regression {
         let earlier: [String] = writes.count > 3 ? [NumberText.count(writes.count - 3, "earlier write")] : []
         message = "\(failures.text), after \((changes + earlier).inWords)"
         if !isShared { message += " by agent \(writes.last?.agent ?? "")" }
-        guard let doubt = failures.doubt else { return }
-        message += "; \(doubt)"
-        isDoubtful = true
+        if let doubt = failures.doubt { (message, isDoubtful) = ("\(message); \(doubt)", true) }
+        let lost: [String] = writes.filter { $0.omission != nil }.map(\.title).withoutRepetition
+        if !lost.isEmpty {
+            message += "; a rollback cannot restore \(Array(lost.prefix(3)).inWords), so apply the earlier manifest"
+        }
     }
 
     /// The arguments of the command that rolls the writes back.

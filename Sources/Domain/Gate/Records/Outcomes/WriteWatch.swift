@@ -10,8 +10,10 @@ package struct WriteWatch: Sendable {
     package static let confirmation: Duration = .seconds(30)
     /// The agent's own next write can reach the watch a moment after the workload shows it.
     private static let foreignConfirmation: Duration = .seconds(5)
-    /// A workload that is ready this long after a write clears that write of later failures.
+    /// A workload that is ready this long after a write clears that write of later failures, unless these take longer.
     private static let clearingTime: Duration = .seconds(60)
+
+    private static let clearance: String = "its pods were ready until the next write"
 
     /// The oldest first.
     package private(set) var writes: [RecordedWrite] = []
@@ -26,18 +28,6 @@ package struct WriteWatch: Sendable {
 
     package mutating func add(_ write: RecordedWrite) {
         guard write.observation?.result == .observing, !writes.contains(where: { $0.id == write.id }) else { return }
-        if let before = write.observation?.workloads.first, before.title == write.title, before.failing == 0,
-            before.isRolledOut == true
-        {
-            let older: [RecordedWrite] = writes.filter {
-                $0.observes(write.title) && write.at - $0.at >= Self.clearingTime
-            }
-            // Only pods that started after a write to a ConfigMap have certainly read it.
-            let start: Timestamp? = older.last(where: \.replacesPods)?.at
-            for earlier in older where earlier.title == write.title || start.map({ earlier.at <= $0 }) == true {
-                release(write.title, from: earlier, as: .noRegression, "its pods were ready until the next write")
-            }
-        }
         var watched: RecordedWrite = write
         // Only these are needed again, and the others can be large.
         watched.changes = write.changes.filter {
@@ -118,7 +108,16 @@ package struct WriteWatch: Sendable {
         let titles: [String] = writes.flatMap { $0.observation?.workloads.map(\.title) ?? [] }.withoutRepetition
         var failures: [WorkloadFailure] = []
         for title in titles {
-            let own: [RecordedWrite] = writes.filter { $0.observes(title) }
+            let all: [RecordedWrite] = writes.filter { $0.observes(title) }
+            let slowest: Duration? = readings[title]?.pods.filter {
+                $0.createdAt ?? now >= all.first?.at.withoutFraction ?? now
+            }
+            .compactMap(\.timeToFailure).max()
+            let innocent: Set<String> = cleared(for: title, failingAfter: slowest ?? .zero)
+            for write in all where innocent.contains(write.id) && now >= write.at + WriteObservation.time {
+                release(title, from: write, as: .noRegression, Self.clearance)
+            }
+            let own: [RecordedWrite] = all.filter { !innocent.contains($0.id) }
             guard let reading = readings[title], canMatter(own, to: reading) else {
                 failingSince[title] = nil
                 foreignSince[title] = foreignSince[title] ?? now
@@ -145,6 +144,20 @@ package struct WriteWatch: Sendable {
         foreignSince = foreignSince.filter { title, _ in writes.contains { $0.observes(title) } }
         rolledOutAt = rolledOutAt.filter { title, _ in writes.contains { $0.observes(title) } }
         return regressions
+    }
+
+    /// The IDs of the writes whose pods were still ready at a later write, and for longer than a failure takes.
+    private func cleared(for title: String, failingAfter time: Duration = .zero) -> Set<String> {
+        let witness: RecordedWrite? = writes.last {
+            $0.title == title && $0.baseline(of: title).map { $0.failing == 0 && $0.isRolledOut == true } == true
+        }
+        guard let witness else { return [] }
+        let older: [RecordedWrite] = writes.filter {
+            $0.observes(title) && witness.at - $0.at >= max(Self.clearingTime, time + .seconds(5))
+        }
+        // Only pods that started after a write to a ConfigMap have certainly read it.
+        let start: Timestamp? = older.last(where: \.replacesPods)?.at
+        return Set(older.filter { write in write.title == title || start.map { write.at <= $0 } == true }.map(\.id))
     }
 
     /// False if someone else has changed the pod spec, and no failure could be traced to the writes any longer.
@@ -182,12 +195,12 @@ package struct WriteWatch: Sendable {
             let suspects: [RecordedWrite] = writes.filter { write in related.contains { $0.writes.contains(write) } }
             guard let latest = suspects.last else { continue }
             regressions.append((latest.agent, Regression(of: related, after: suspects, at: now)))
-            for write in suspects {
-                conclude(write, .regressed, related.text + (related.doubt.map { "; \($0)" } ?? ""))
-            }
             // The workload's other writes must not report the same failure again.
             for title in related.map(\.workload.title) {
                 release(title, because: "\(title) failed after another write")
+            }
+            for write in suspects {
+                conclude(write, .regressed, related.text + (related.doubt.map { "; \($0)" } ?? ""))
             }
         }
         return regressions
@@ -226,7 +239,12 @@ package struct WriteWatch: Sendable {
 
     /// Stops observing one workload. A write to a ConfigMap can have others.
     private mutating func release(_ title: String, because reason: String) {
-        for write in writes where write.observes(title) { release(title, from: write, as: .superseded, reason) }
+        let innocent: Set<String> = cleared(for: title)
+        for write in writes where write.observes(title) {
+            let isCleared: Bool = innocent.contains(write.id)
+            release(
+                title, from: write, as: isCleared ? .noRegression : .superseded, isCleared ? Self.clearance : reason)
+        }
     }
 
     private mutating func release(
