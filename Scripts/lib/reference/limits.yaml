@@ -207,6 +207,9 @@ Direct writes:
 - what: Helm commands that are planned at a time, each in another namespace
   source: [HelmCommands.swift, 'concurrentPlans: Int = ']
   past: others wait, within their time to plan
+- what: characters in the name of a role that needs approval
+  source: [ChangeTarget.swift, 'Name of the target', '.maximumLength(']
+  past: the write is denied
 - what: time for which an approver's denial also applies to the same write
   source: [WriteJudge+Approvals.swift, 'denialTime: Duration = .seconds(']
   unit: seconds
