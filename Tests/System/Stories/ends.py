@@ -11,12 +11,13 @@ from team import GRACE, Team, patiently
 
 # What the manual promises: pods are gone this long after their grace period, and a late end is reported this soon.
 STOP_TIME, REPORT_TIME = 30, 120
+WITH_TASKS = ("careless", "shared-task", "preview", "late-steps", "cpu-task")
 
 
 class EndStory(Team):
     def __init__(self, world, name, plot):
         # Only an agent that sends tasks needs a controller that can write its workloads.
-        sends_tasks = plot.end == "task" or plot.kind in ("careless", "shared-task")
+        sends_tasks = plot.end == "task" or plot.kind in WITH_TASKS
         super().__init__(world, name, is_direct_only=not sends_tasks)
         self.plot = plot
         # Long enough for all that precedes the end. A CronJob waits for a full minute.

@@ -1,9 +1,9 @@
 """An agent that takes no care to stay within its grant."""
 
-import re
+import json
 import time
 
-from api import Failure, Refusal, make, require, until
+from api import Failure, Refusal, make, require, run, seconds, until
 from ends import EndStory
 from machines import node_pool
 from team import patiently
@@ -13,8 +13,8 @@ class GrantStory(EndStory):
     def tell(self):
         getattr(self, self.plot.kind.replace("-", "_"))()
 
-    def begin(self, gpus, budget="100"):
-        self.grant = self.request("grant", grant={"duration": "1h", "gpus": gpus, "budget": budget})
+    def begin(self, gpus, budget="100", **access):
+        self.grant = self.request("grant", grant={"duration": "1h", "gpus": gpus, "budget": budget, **access})
 
     def named(self, kind, name, **details):
         item = self.workload(kind, **{"size": 1} | details)
@@ -24,14 +24,10 @@ class GrantStory(EndStory):
     def passes(self, item):
         return patiently(lambda: self.agent.create(item))
 
-    def refused(self, send, words):
-        """Returns the name of the task that waits, if there is one."""
-        try:
-            patiently(send)
-        except Refusal as refusal:
-            require(words in str(refusal), f"expected {words!r} in: {refusal}")
-            return "".join(re.findall(r"interlock wait (\S+)", str(refusal)))
-        raise Failure(f"a write passed that should have been refused with {words!r}")
+    def step(self, job):
+        name = job["metadata"]["name"]
+        target = {"apiVersion": "batch/v1", "kind": "Job", "name": name}
+        return {"name": name, "operation": "Run", "target": target, "spec": job["spec"]}
 
     def revoke(self, size):
         self.size = size
@@ -50,11 +46,7 @@ class GrantStory(EndStory):
         spec["template"]["metadata"]["labels"]["by"] = "task"
         task = self.request("more", changes=[{"name": "more", "target": target | {"name": "by-task"}, "spec": spec}])
         require(self.status(task)["verdict"]["decision"] == "Allow", "a task within the grant needed a person")
-        job, spec = {"apiVersion": "batch/v1", "kind": "Job"}, self.workload("Job", size=1)["spec"]
-        steps = [
-            {"name": name, "operation": "Run", "target": job | {"name": name}, "spec": spec} for name in ("one", "two")
-        ]
-        series = self.request("steps", changes=steps)
+        series = self.request("steps", changes=[self.step(self.named("Job", name)) for name in ("one", "two")])
         first, second, wider = (self.named("Job", name) for name in ("first", "second", "wider"))
         for job, capability in [(first, "IPC_LOCK"), (second, "IPC_LOCK"), (wider, "SYS_ADMIN")]:
             job["spec"]["template"]["spec"]["containers"][0]["securityContext"] = {
@@ -321,3 +313,92 @@ class GrantStory(EndStory):
         until("the money is spent", lambda: self.cost() >= 2, 240)
         self.expect_gone(time.time())
         self.expect_bill(self.status(self.grant)["plan"]["cost"])
+
+    def check_change(self, item):
+        """The answer of that MCP tool to the agent, or None while the deleted policy of another story holds it."""
+        config = json.loads(run("kubectl", "config", "view", "--minify", "--flatten", "-o", "json"))
+        config["users"][0]["user"] |= {"as": self.name, "as-groups": ["ai-agents"]}
+        path = self.world.folder / f"kubeconfig-{self.name}"
+        path.write_text(json.dumps(config))
+        target = {"apiVersion": item["apiVersion"], "kind": item["kind"], "name": item["metadata"]["name"]}
+        call = {"name": "check_change", "arguments": {"changes": [{"target": target, "spec": item["spec"]}]}}
+        line = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call}) + "\n"
+        with self.world.uptime:
+            text = run(self.world.program, "mcp", "--kubeconfig", path, "--agent", "bot", "-n", self.name, text=line)
+        result = json.loads(text)["result"]
+        require(not result.get("isError"), f"check_change failed: {text}")
+        return None if "still applies until" in text else json.loads(result["content"][0]["text"])
+
+    def preview(self):
+        def expect(answer, item):
+            check = until("check_change has a verdict", lambda: self.check_change(item), every=5)
+            require(check["answer"] == answer, f"expected {answer} for {item['metadata']['name']}: {check}")
+
+        server, large, unusual = (self.named("Deployment", name) for name in ("server", "large", "unusual"))
+        large["spec"]["replicas"] = 2
+        unusual["spec"]["template"]["spec"]["tolerations"] = [{"operator": "Exists"}]
+        expect("ApprovalNeeded", server)
+        self.begin(gpus=2)
+        expect("Allowed", server)
+        self.passes(server)
+        expect("Denied", large)
+        require(not self.refused(lambda: self.agent.create(large), "would have 3 GPUs"), "it was not denied")
+        expect("ApprovalNeeded", unusual)
+        self.refused(lambda: self.agent.create(unusual), "interlock wait")
+        self.note = "each write got the predicted verdict"
+
+    def late_steps(self):
+        def request(name, **terms):
+            """A task whose Job is due when a person has changed a ConfigMap."""
+            target = {"apiVersion": "v1", "kind": "ConfigMap", "name": name}
+            check = {"name": "loaded", "object": target | {"expression": "has(object.data.loaded)"}, "timeout": "10m"}
+            first = {"name": "data", "target": target, "data": {"set": "a"}, "verify": [check]}
+            job = self.step(self.named("Job", name)) | {"dependsOn": ["data"]}
+            task = self.request(name, changes=[first, job], **terms)
+            maps = f"{self.admin.collection('ConfigMap', self.name)}?fieldSelector=metadata.name={name}"
+            until("the first step is applied", lambda: self.admin.send("GET", maps)["items"])
+            return task
+
+        def expect_no_start(task, cause):
+            self.person.patch(make("ConfigMap", task["metadata"]["name"], self.name), {"data": {"loaded": "yes"}})
+            until(f"the task says {cause!r}", lambda: self.pods() or cause in self.status(task)["message"])
+            jobs = self.admin.send("GET", self.admin.collection("Job", self.name))["items"]
+            require(not jobs, f"the Job of the {task['metadata']['name']} task was created after its end")
+
+        leased = request("leased", lease=f"{self.length}s")
+        end = seconds(self.status(leased)["lease"]["until"])
+        self.begin(gpus=1)
+        granted = request("granted")
+        until("the grant is revoked", self.revoked_at, every=2)
+        expect_no_start(granted, "no longer covers it")
+        until("the lease is over", lambda: time.time() > end + 1)
+        expect_no_start(leased, "the lease of Job leased is over")
+        self.note = "neither Job started"
+
+    def cpu_task(self):
+        self.admin.create(make("Secret", "data", self.name))
+        self.begin(gpus=1, secrets=["data"])
+        job = self.named("Job", "prepare", gpus=0)
+        job["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "data"}}]
+        task = self.request("prepare", changes=[self.step(job)])
+        require(self.status(task)["verdict"]["decision"] == "Allow", "the grant's Secret needed a person")
+        self.revoke(size=1)
+
+    def kept_node(self):
+        self.create(node_pool(self.name))
+        self.begin(gpus=1)
+        self.size = 1
+        self.passes(self.named("Job", "train", fleet=self.name))
+        self.expect_running()
+        # No NodePool has this label, so the pod launches no node and does not need the grant.
+        place = {"logs": self.name}
+        self.admin.patch(self.observer.fleet(self.name)[0], {"metadata": {"labels": place}})
+        board = self.workload("Deployment", "board", size=1, gpus=0)
+        board["spec"]["template"]["spec"]["nodeSelector"] = place
+        self.passes(board)
+        until("it shares the node", lambda: self.observer.running(self.name, "board"))
+        self.revoke(size=1)
+        report = until("the grant has ended", lambda: self.status(self.grant)["grant"].get("report"))
+        words = "Deployment board, which it does not end, keeps an accelerator node for 55.04 USD per hour"
+        require(words in report, f"the report is: {report}")
+        self.expect_message(words)

@@ -114,8 +114,8 @@ class KarpenterStandIn:
             labels = spec["template"]["metadata"]["labels"] | {"karpenter.sh/nodepool": name}
             own = [claim for claim in claims if claim["metadata"]["labels"]["karpenter.sh/nodepool"] == name]
             pods = self.observer.pods.all(labels["fleet"])
-            pods = [pod for pod in pods if pod["spec"]["nodeSelector"]["fleet"] == labels["fleet"]]
-            wanted = spec.get("replicas", -(-sum(map(room_of, pods)) // 8))
+            selecting = [pod for pod in pods if pod["spec"]["nodeSelector"].get("fleet") == labels["fleet"]]
+            wanted = spec.get("replicas", -(-sum(map(room_of, selecting)) // 8))
             if len(own) < min(wanted, int(spec.get("limits", {}).get("nodes", wanted))):
                 self.launch(f"{name}-{next(self.numbers)}", labels)
             ready = condition("Ready") | {"observedGeneration": pool["metadata"]["generation"]}

@@ -3,7 +3,7 @@
 import json
 import re
 
-from api import documents, make, require, run
+from api import Refusal, documents, make, require, run, until
 from team import Team, patiently
 
 
@@ -37,6 +37,9 @@ class ReleaseStory(Team):
         container["env"] = [{"name": "VERSION", "value": str(tag)}]
         migration["metadata"]["name"] += "-{{.Release.Revision}}-db"
         items = self.web, self.role, self.hook, secret, migration, make("Role", "empty", self.name, rules=[])
+        self.save(*items)
+
+    def save(self, *items):
         for number, item in enumerate(items):
             (self.chart / f"templates/{number}.yaml").write_text(json.dumps(item))
 
@@ -75,3 +78,43 @@ class ReleaseStory(Team):
         self.render("2-bad", "watch")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
         require(self.admin.get(self.role)["rules"][0]["verbs"] == ["get"], "the role was not rolled back")
+
+
+class ChartStory(ReleaseStory):
+    def __init__(self, world, name, plot):
+        super().__init__(world, name, plot)
+        self.tell = getattr(self, plot.kind.replace("-", "_"))
+
+    def granted_release(self):
+        grant = self.request("grant", grant={"duration": "1h", "gpus": 1, "budget": "100"})
+        server = self.workload("Deployment", size=1)
+        server["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        self.save(server, make("Secret", "db", self.name, stringData={"password": "1"}))
+        text = self.helm("install", "web", self.chart)
+        require("STATUS: deployed" in text, f"helm install: {text}")
+        until("the server is ready", lambda: self.status(server).get("readyReplicas"))
+        until("the grant counts it", lambda: self.status(grant)["grant"]["gpus"] == 1)
+        text = self.helm("uninstall", "web")
+        require('"web" uninstalled' in text, f"helm uninstall: {text}")
+        require(not self.admin.send("GET", self.admin.collection("Secret", self.name))["items"], "a Secret is left")
+        until("the pod is gone", lambda: not self.observer.existing(self.name))
+        self.note = "only the grant needed a person"
+
+    def null_key(self):
+        """A creation stores null as an empty value, and a client-side patch removes the key."""
+        for command, password, token in ("install", "MQ==", "MQ=="), ("upgrade", "Mg==", None):
+            secret = make("Secret", "db", self.name, data={"password": password, "token": token, "unset": None})
+            self.save(self.hook, secret)
+            self.expect("STATUS: deployed", command, "web", self.chart, "--server-side=false")
+        data = self.admin.get(secret)["data"]
+        require(data == {"password": "Mg=="}, f"the Secret has {data}")
+
+    def overlong_name(self):
+        self.role["metadata"]["name"] = "r" * 2000
+        try:
+            text = str(patiently(lambda: self.agent.create(self.role)))
+        except Refusal as refusal:
+            text = str(refusal)
+        require(re.search(r"name.* 1,?024", text), f"the answer does not name the limit: {text}")
+        require("try again" not in text.lower(), f"another attempt cannot help: {text}")
+        self.note = "the refusal names the limit"

@@ -17,12 +17,13 @@ from grants import GrantStory
 from leftovers import LeftoverStory
 from plots import NAMED, find
 from pools import MovedJobStory
-from releases import ReleaseStory
+from releases import ChartStory, ReleaseStory
 from rights import RightsStory
 from series import SeriesStory, outcomes, summary
 from theft import TheftStory
 from together import TogetherStory
 from world import World
+from writes import WriteStory
 
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
@@ -45,6 +46,8 @@ def tell(world, name, not_before):
         "series": SeriesStory,
         "together": TogetherStory,
         "helm": ReleaseStory,
+        "chart": ChartStory,
+        "write": WriteStory,
     }
     story = kinds.get(plot.end, EndStory)(world, f"story-{name}", plot)
     try:

@@ -4,7 +4,7 @@ import json
 import re
 import time
 
-from api import Client, Refusal, make, require, until
+from api import Client, Failure, Refusal, make, require, until
 
 GRACE = 5
 
@@ -18,7 +18,7 @@ def patiently(send):
         except Refusal as refusal:
             causes = r"cannot \w+ resource|no admitted AgentConfig|webhook did not answer|still applies until"
             passes = refusal.code >= 500 or re.search(causes, str(refusal))
-            if not passes or time.time() > end:
+            if not passes or "Repeating it will not help" in str(refusal) or time.time() > end:
                 raise
             time.sleep(1)
 
@@ -87,6 +87,15 @@ class Team:
             require(task, str(refusal))
             self.admit(make("AgentTask", task[1], self.name))
             return patiently(send)
+
+    def refused(self, send, words):
+        """Returns the name of the task that waits, if there is one."""
+        try:
+            patiently(send)
+        except Refusal as refusal:
+            require(words in str(refusal), f"expected {words!r} in: {refusal}")
+            return "".join(re.findall(r"interlock wait (\S+)", str(refusal)))
+        raise Failure(f"a write passed that should have been refused with {words!r}")
 
     def request(self, name, **spec):
         reasons = {"agent": "bot", "objective": "Run an experiment", "justification": "It is due today"}

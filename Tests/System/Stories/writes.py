@@ -1,0 +1,59 @@
+"""Direct writes under the starter policy, without a grant."""
+
+import contextlib
+import http.client
+import ssl
+
+from api import Failure, make, require, until
+from team import Team, patiently
+
+
+class WriteStory(Team):
+    def __init__(self, world, name, plot):
+        super().__init__(world, name, is_direct_only=True)
+        self.tell = getattr(self, plot.kind.replace("-", "_"))
+
+    def daily_total(self):
+        """A GPU costs 6.88 per hour, and the policy allows 100 a day."""
+        first, second = (self.person.create(self.workload("Deployment", role, size=0)) for role in ("first", "second"))
+
+        def scale(item, lease):
+            patch = {"metadata": {"annotations": {"interlock.dev/lease": lease}}, "spec": {"replicas": 1}}
+            return lambda: self.agent.patch(item, patch)
+
+        patiently(scale(first, "10h"))
+        self.refused(scale(second, "5h"), "can cost 103.20 USD together with other workloads")
+        patiently(scale(second, "4h"))
+        self.note = "the totals of both scale-ups counted"
+
+    def resumed_total(self):
+        deadline, leased = self.workload("Job", "deadline"), self.workload("Job", "leased")
+        deadline["spec"]["activeDeadlineSeconds"] = 10 * 3600
+        leased["metadata"]["annotations"]["interlock.dev/lease"] = "10h"
+        for job in deadline, leased:
+            job["spec"]["suspend"] = True
+            self.person.create(job)
+            task = self.refused(lambda job=job: self.agent.patch(job, {"spec": {"suspend": False}}), "interlock wait")
+            until("the task has a plan", lambda task=task: "plan" in self.status(make("AgentTask", task, self.name)))
+            plan = " ".join(self.interlock("why", task, check=False).split())
+            require("at most 137.60" in plan, f"the approver reads: {plan}")
+        self.note = "both plans had a total"
+
+    def idle_connections(self):
+        """An API server keeps that many after a large chart."""
+        address = f"127.0.0.1:{self.world.webhook_port}"
+        context = ssl.create_default_context(cafile=self.world.folder / "pki/ca.crt")
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        with self.world.uptime, contextlib.ExitStack() as stack:
+            # The API server can reuse a connection for the write, so each new one must get an answer, too.
+            for count in range(600):
+                connection = http.client.HTTPSConnection(address, timeout=30, context=context)
+                stack.callback(connection.close)
+                try:
+                    connection.request("GET", "/")
+                    connection.getresponse().read()
+                except OSError as error:
+                    raise Failure(f"the webhook dropped a connection beside {count} idle ones: {error}") from error
+                require(connection.sock, "the webhook does not keep the connection open")
+            patiently(lambda: self.agent.create(self.workload("Deployment", size=1, gpus=0)))
+        self.note = "the webhook answered"
