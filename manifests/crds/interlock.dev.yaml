@@ -2786,15 +2786,35 @@ spec:
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
                   unsettled:
-                    description: Cost after the counted time of pods that have ended since, and of their empty nodes.
+                    description: Cost that is not counted yet, of pods that have just ended and of nodes that are starting.
                     type: string
                     pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
                     maxLength: 20
-                  unusedNodes:
-                    description: Nodes that its pods probably launched, and on which no pod has run.
+                  emptyNodes:
+                    description: Nodes without pods that it pays for.
                     type: array
                     items:
-                      type: string
+                      type: object
+                      properties:
+                        name:
+                          description: Name of the node.
+                          type: string
+                        hourly:
+                          description: The grant's share of its hourly price.
+                          type: string
+                          pattern: ^-?[0-9]{1,12}(\.[0-9]{1,6})?$
+                          maxLength: 20
+                        until:
+                          description: When its autoscaler should have removed it.
+                          type: string
+                          format: date-time
+                        unused:
+                          description: True if no pod has run on it. It may be broken, and then stays.
+                          type: boolean
+                      required:
+                      - name
+                      - hourly
+                      - until
                     x-kubernetes-list-type: atomic
                   hourly:
                     description: Hourly cost of its running pods.
@@ -15721,6 +15741,10 @@ spec:
                                 description: How long its pods had taken to become ready.
                                 type: integer
                                 format: int64
+                              readAt:
+                                description: 'For a ConfigMap: when a pod that is ready started with the written values.'
+                                type: string
+                                format: date-time
                               template:
                                 description: Digest of the pod spec after the write.
                                 type: string

@@ -158,7 +158,7 @@ package struct FindingSentence: Sendable {
         case .grantCeilingExceeded(let grant, let resource, let found, let limit):
             "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); let some finish or delete some, and wait until their pods are gone"
         case .grantSpent(let grant, let limit, let currency, let until):
-            "the \(limit.text) \(currency) of grant \(grant) are spent, so you can start no more GPUs until \(until); request a new grant"
+            "the \(limit.text) \(currency) of grant \(grant) are spent or assumed to be, so you can start no more GPUs until \(until); request a new grant"
         case .outsideOfGrant(let grant, let until):
             "until \(until), GPUs that grant \(grant) does not cover require approval, also if it was revoked or is spent"
         case .grantNotApplicable(let cause): "a grant does not cover this request: \(cause)"

@@ -26,7 +26,7 @@ package struct GrantStatus: SchemaObject {
     package var spent: Money = .zero
     package var assumed: Money = .zero
     package var unsettled: Money?
-    package var unusedNodes: [String] = []
+    package var emptyNodes: [EmptyNode] = []
     package var hourly: Money = .zero
     package var gpus: Int = 0
     package var queued: Int?
@@ -67,10 +67,8 @@ package struct GrantStatus: SchemaObject {
             "Cost of pods without a price, or that may have run unobserved. It blocks new work, but ends none."),
         .optional(
             "unsettled", \.unsettled,
-            "Cost after the counted time of pods that have ended since, and of their empty nodes."),
-        .collection(
-            "unusedNodes", \.unusedNodes, "Nodes that its pods probably launched, and on which no pod has run.",
-            .atomicItems),
+            "Cost that is not counted yet, of pods that have just ended and of nodes that are starting."),
+        .collection("emptyNodes", \.emptyNodes, "Nodes without pods that it pays for.", .atomicItems),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
         .observed("gpus", \.gpus, "GPUs of its unfinished workloads, without those that wait in a queue."),
         .optional(
@@ -96,6 +94,23 @@ package struct GrantStatus: SchemaObject {
         .optional("delay", \.delay, "Why its workloads still run, if their end is overdue or postponed."),
         .optional("endedAt", \.endedAt, "When its last pod had stopped."),
         .optional("report", \.report, "What ran under it, and what that cost."),
+    ]
+}
+
+/// An autoscaled node without pods. A new controller cannot see whose pods launched or left it.
+package struct EmptyNode: SchemaObject {
+    package var name: String = ""
+    package var hourly: Money = .zero
+    package var until: Timestamp = Timestamp(seconds: 0)
+    package var isUnused: Bool?
+
+    package init() {}
+
+    package static let fields: [Field<Self>] = [
+        .required("name", \.name, "Name of the node."),
+        .required("hourly", \.hourly, "The grant's share of its hourly price."),
+        .required("until", \.until, "When its autoscaler should have removed it."),
+        .optional("unused", \.isUnused, "True if no pod has run on it. It may be broken, and then stays."),
     ]
 }
 

@@ -132,7 +132,7 @@ struct SharedNodeTests {
         }
         world.workloads.set(nil, named: "auto", at: world.now)
         pass(minutes: 3)
-        #expect(grant.assumed == Money([.usedByAnother, .otherFleet, .foreignJob].contains(launch) ? 0 : 4))
+        #expect(grant.assumed.text == ([.usedByAnother, .otherFleet, .foreignJob].contains(launch) ? "0.00" : "4.00"))
         #expect(grant.spent == .zero)
     }
 
@@ -168,10 +168,99 @@ struct SharedNodeTests {
             list()
         }
         var meter = pass(1_800)
-        // A restart assumes the five seconds that were not stored yet.
-        #expect(grant.assumed.text == (restarts ? "48.07" : "48.00") && grant.spent == .zero)
+        #expect(grant.assumed.text == "48.00" && grant.spent == .zero)
         meter.decide(isRevoked: true, by: "alice", leases: [], at: world.now)
-        #expect(meter.status.report?.contains("check that auto leaves") == true)
+        #expect(meter.status.report?.contains("per hour: auto") == true)
+    }
+
+    /// A grant with the Job `train`, whose empty nodes stay for an hour.
+    private struct Granted {
+        var world = SharedNodeTests.world(["disruption": ["consolidateAfter": "58m"]])
+        var grant = GrantStatus()
+        var lease = WorkloadLease()
+        let start: Timestamp
+
+        init() {
+            start = world.now
+            (grant.through, grant.countsNodes, grant.objects) = (start, true, ["uid": "Job/train"])
+            (lease.namespace, lease.name, lease.from) = ("shop", "train", start)
+            world.workloads.podsWatchedSince = start
+            run(on: nil)
+        }
+
+        mutating func run(_ job: String = "train", on node: String?) {
+            world.run(job, PodWorld.pod(gpus: 4, fleet), on: node, owner: WorkloadID(.job, job))
+        }
+
+        mutating func addNode(_ name: String = "auto", at time: Timestamp) {
+            world.addNode(
+                name, "big", gpus: 4, labels: ["karpenter.sh/nodepool": "lab", "fleet": "lab"], createdAt: time)
+        }
+
+        mutating func pass(_ seconds: Int, isRevoked: Bool = false) {
+            world.now = world.now + .seconds(seconds)
+            var meter = GrantMeter(grant, in: "shop", leases: [lease], Snapshot(world.context))
+            if isRevoked { meter.decide(isRevoked: true, by: "alice", leases: [], at: world.now) }
+            grant = meter.status
+        }
+
+        mutating func restart() {
+            world.workloads = SharedNodeTests.world(["disruption": ["consolidateAfter": "58m"]]).workloads
+            world.workloads.podsWatchedSince = world.now
+            addNode(at: start)
+            for _ in 0..<2 { pass(0) }
+        }
+
+        /// Each restart can assume the seconds that were not stored.
+        func hasPaid(minutes: Int64) -> Bool {
+            (-10...200_000).contains((grant.spent + grant.assumed).millionths - minutes * 800_000)
+        }
+    }
+
+    @Test("restarts neither add to the cost of a starting or an empty node, nor lose it", arguments: [false, true])
+    func restartBesideEmptyNode(wasUsed: Bool) {
+        var lab = Granted()
+        lab.addNode(at: lab.start)
+        if wasUsed { lab.run(on: "auto") }
+        lab.pass(60)
+        if wasUsed { lab.world.delete(pod: "train") }
+        for _ in 0..<2 {
+            lab.pass(120)
+            lab.restart()
+        }
+        lab.pass(120)
+        lab.run(on: "auto")
+        lab.pass(185)
+        #expect(lab.hasPaid(minutes: 10) && lab.grant.emptyNodes.isEmpty, "\(lab.grant.json)")
+    }
+
+    @Test("an extension gets back the time that the end had assumed for an empty node", arguments: [false, true])
+    func extensionBesideEmptyNode(wasUsed: Bool) {
+        var lab = Granted()
+        lab.addNode(at: lab.start)
+        if wasUsed { lab.run(on: "auto") }
+        lab.pass(60)
+        lab.world.delete(pod: "train")
+        lab.pass(60, isRevoked: true)
+        #expect(lab.hasPaid(minutes: wasUsed ? 61 : 60), "\(lab.grant.json)")
+        lab.grant = GrantStatus(
+            Grant(), admitting: PlanStatus(), for: WorkloadWorld.request([], task: "one"), after: lab.grant,
+            at: lab.world.now)
+        lab.lease.name = "next"
+        lab.pass(1_085)
+        #expect(lab.hasPaid(minutes: 20), "\(lab.grant.json)")
+    }
+
+    @Test("each unused node belongs to one of the pods that waited", arguments: [1, 2])
+    func foreignNode(count: Int) {
+        var lab = Granted()
+        lab.world.delete(pod: "train")
+        lab.pass(60)
+        lab.run("other", on: nil)
+        for number in 1...count { lab.addNode("auto-\(number)", at: lab.world.now) }
+        lab.pass(60, isRevoked: true)
+        #expect(lab.grant.emptyNodes.map(\.name) == (count == 1 ? [] : ["auto-2"]))
+        #expect(lab.grant.report?.contains("still booting") == true)
     }
 
     private static func hourly(of pod: JSONValue, replicas: Int = 1, flavors: [JSONValue] = [], in world: PodWorld)

@@ -22,6 +22,8 @@ struct PodCosts: Sendable {
         /// The grace period of terminating pods.
         var stopsWithin: Int32?
         var part: Part = .gpus
+        /// The name of an empty node.
+        var node: String?
         var isAssumed: Bool = false
         /// Which price to add, if an upper bound or nothing is charged.
         var missingPrice: String?
@@ -141,6 +143,7 @@ private struct Meter {
             part.from = max(run.from, slice.from, existing.tenantsSince ?? run.from)
             part.until = [isLast ? nil : run.until, slice.until].compactMap(\.self).min()
             (part.part, part.deadline) = slice.isEmpty ? (.emptyNode, nil) : (.restOfNode, run.deadline)
+            if slice.isEmpty, includesPools { part.node = pod.node }
             // Until pods were watched, others may have shared the node.
             let watched: Timestamp = max(part.from, existing.podsWatchedSince ?? part.from)
             var unseen: PodCosts.Run = part

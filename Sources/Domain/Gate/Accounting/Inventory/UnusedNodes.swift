@@ -3,8 +3,7 @@ import KubeCore
 
 /// Autoscaled accelerator nodes on which no pod was seen, and the pods for which they were probably launched.
 ///
-/// No autoscaler records its reason, so their cost is only assumed. A node is charged once it has left or its launch time is over,
-/// because until then a pod can still arrive and pay for its start.
+/// No autoscaler records its reason, so their cost is only assumed.
 struct UnusedNodes: Sendable {
     /// A pod for which the scheduler has found no node, or that is being evicted.
     struct Waiter: Sendable {
@@ -25,21 +24,11 @@ struct UnusedNodes: Sendable {
         }
     }
 
-    /// What the nodes of one grant cost.
-    struct Bill {
-        var due: Money = .zero
-        /// What is certain to follow after the period.
-        var later: Money = .zero
-        /// Those that outlast the period.
-        var names: [String] = []
-    }
-
-    private static let mostNames: Int = 256
     private static let mostWaiters: Int = 256
 
     /// Those that still exist.
     var present: [String: KnownNode] = [:]
-    private var gone: [(node: KnownNode, cause: Waiter?)] = []
+    private var gone: [(node: KnownNode, cause: Waiter)] = []
     /// Pods that were deleted or found room on an older node, the latest last.
     private var waiters: [Waiter] = []
     /// Those that still wait, as they do if their node never becomes usable.
@@ -55,13 +44,33 @@ struct UnusedNodes: Sendable {
     }
 
     mutating func remove(_ node: KnownNode) {
-        guard present.removeValue(forKey: node.node.name) != nil else { return }
-        gone.append((node, cause(of: node)))
+        guard present[node.node.name] != nil else { return }
+        if let cause = causes.first(where: { $0.node.node.name == node.node.name })?.cause {
+            gone.append((node, cause))
+        }
+        present[node.node.name] = nil
     }
 
-    private func cause(of node: KnownNode) -> Waiter? {
-        waiters.last { $0.mayHaveLaunched(node) }
-            ?? pending.values.filter { $0.mayHaveLaunched(node) }.max { $0.from < $1.from }
+    /// An autoscaler reacts quickly, so a node goes to the pod that began to wait last, unless another recent one has none yet.
+    private var causes: [(node: KnownNode, cause: Waiter)] {
+        guard !present.isEmpty else { return [] }
+        let pods: [Waiter] = (waiters + pending.values).sorted {
+            ($0.from, $0.namespace, $0.chain.first?.name ?? "") > ($1.from, $1.namespace, $1.chain.first?.name ?? "")
+        }
+        let nodes: [KnownNode] = present.values.sorted {
+            ($0.node.createdAt?.second ?? 0, $0.node.name) < ($1.node.createdAt?.second ?? 0, $1.node.name)
+        }
+        var served: Set<Int> = []
+        return nodes.compactMap { known in
+            guard let created = known.node.createdAt, let latest = pods.firstIndex(where: { $0.mayHaveLaunched(known) })
+            else { return nil }
+            let unserved: Int? = pods.indices[latest...].first {
+                !served.contains($0) && created - pods[$0].from <= NodeTenants.launchTime
+                    && pods[$0].mayHaveLaunched(known)
+            }
+            served.insert(unserved ?? latest)
+            return (known, pods[unserved ?? latest])
+        }
     }
 
     mutating func forget(endedBefore time: Timestamp) {
@@ -70,41 +79,14 @@ struct UnusedNodes: Sendable {
         waiters.removeAll { ($0.until ?? time) + NodeTenants.launchTime < oldest }
     }
 
-    /// - Parameters:
-    ///   - earlier: the names in the last bill. A new controller has not seen the pods that launched these nodes.
-    ///   - isOwn: whether a pod belongs to the grant.
-    func bill(
-        during period: ClosedRange<Timestamp>, continuing earlier: [String], _ context: GateContext,
-        isOwn: (Waiter) -> Bool
-    ) -> Bill {
-        let hasWaiters: Bool =
-            !present.isEmpty && (waiters.contains(where: isOwn) || pending.values.contains(where: isOwn))
-        let existing: [KnownNode] = present.values.filter {
-            earlier.contains($0.node.name) || (hasWaiters && cause(of: $0).map(isOwn) == true)
-        }
-        let deleted: [KnownNode] = gone.filter { earlier.contains($0.node.node.name) || $0.cause.map(isOwn) == true }
-            .map(\.node)
-        var bill = Bill()
-        for known in deleted + existing {
-            guard let created = known.node.createdAt, let emptyTime = known.emptyTime,
-                let hourly = context.prices.hourly(ofWhole: known.node.machine)
-            else { continue }
-            // No pod pays for the start of a node that is older than the watch, so there is nothing to wait for.
-            let isOlder: Bool = created.second < context.commitments.existing.podsWatchedSince?.second ?? .min
-            let launched: Timestamp = isOlder ? created : created + NodeTenants.launchTime
-            let end: Timestamp = known.deletedAt ?? max(context.now, created + emptyTime)
-            func cost(until time: Timestamp) -> Money {
-                hourly.scaled(by: max(0, min(time, end).second - created.second), over: 3_600)
-            }
-            func charged(at time: Timestamp) -> Money {
-                time < min(known.deletedAt ?? launched, launched) ? .zero : cost(until: time)
-            }
-            let sum: Money = charged(at: period.upperBound)
-            bill.due = bill.due + sum - charged(at: period.lowerBound)
-            bill.later = bill.later + cost(until: end) - sum
-            if known.deletedAt.map({ $0 > period.upperBound }) ?? true { bill.names.append(known.node.name) }
-        }
-        bill.names = Array(bill.names.sorted().prefix(Self.mostNames))
-        return bill
+    /// Including the deleted ones.
+    func nodes(launchedFor isOwn: (Waiter) -> Bool) -> [KnownNode] {
+        let hasWaiters: Bool = waiters.contains(where: isOwn) || pending.values.contains(where: isOwn)
+        return (gone + (hasWaiters ? causes : [])).filter { isOwn($0.cause) }.map(\.node)
+    }
+
+    /// Whether a machine can be booting for a pod that no longer needs it.
+    func mayFollow(at now: Timestamp, for isOwn: (Waiter) -> Bool) -> Bool {
+        waiters.contains { now - ($0.until ?? now) < NodeTenants.launchTime && isOwn($0) }
     }
 }

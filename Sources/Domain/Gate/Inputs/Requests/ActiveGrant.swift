@@ -46,6 +46,7 @@ extension GrantStatus {
         guard let budget = terms.budget, let left = left(at: now), terms.gpus > 0 else { return "\(time) left" }
         return
             "\(left.roundedDown.text) of \(budget.text) \(currency ?? "") and \(time) left, \(gpus) of \(terms.gpus) GPUs in use"
+            + (assumed > .zero ? ", \(assumed.text) assumed" : "")
             + (queued.map { ", \(NumberText.count($0, "workload")) queued" } ?? "")
     }
 

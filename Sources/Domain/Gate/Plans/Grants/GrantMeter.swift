@@ -15,8 +15,7 @@ package struct GrantMeter: Sendable {
     private var running: Set<WorkloadID>?
     /// What the nodes that they have left can still cost.
     private var emptyNodes: [WorkloadID: Money] = [:]
-    /// The same for nodes that they have launched without running on them.
-    private var unusedNodes: Money = .zero
+    private var bill: EmptyNodeBill = EmptyNodeBill()
     /// What the agent's workloads that it does not end pay per hour for accelerator nodes.
     private var keptNodes: [WorkloadID: Money] = [:]
     /// Up to now, without assumptions.
@@ -81,15 +80,16 @@ package struct GrantMeter: Sendable {
         for (owner, time, cost) in costs?.startups ?? [] where owners.contains(owner) && earlier.countsNodes == true {
             charge(time <= through ? cost : .zero, to: owner, untilNow: cost)
         }
-        if earlier.countsNodes == true { assumeUnusedNodes(of: owners, in: namespace, through: through, context) }
+        if earlier.countsNodes == true { assumeEmptyNodes(of: owners, in: namespace, through: through, costs, context) }
         // A person's autoscaler can add more than was admitted. The pods of an ended workload are about to go.
         if room.used.gpus > 0 { status.gpus = max(status.gpus, Accelerators.gpus(inUnits: present.gpuUnits)) }
         // Pods that were deleted while no controller watched may have run until it did.
         let gap: Int64 = max(0, min(watchedSince, now).second - earlier.through.second)
         status.assumed = status.assumed + max(.zero, earlier.hourly - atStart).scaled(by: gap, over: 3_600)
-        // The last controller knew the final seconds and the empty nodes of pods that this one may never have seen.
-        unsettled = emptyNodes.values.reduce(unsettled + unusedNodes, +)
+        // The last controller knew the final seconds of pods that this one may never have seen.
         if watchedSince >= earlier.through + Self.lag { status.assumed = status.assumed + (earlier.unsettled ?? .zero) }
+        // The next pass must not take this controller's own amount for that.
+        unsettled = watchedSince >= through + Self.lag ? .zero : unsettled + bill.deferred
         (status.through, status.hourly, status.unsettled) = (
             through, present.hourly, unsettled > .zero ? unsettled : nil
         )
@@ -101,18 +101,17 @@ package struct GrantMeter: Sendable {
         }
     }
 
-    private mutating func assumeUnusedNodes(
-        of owners: Set<WorkloadID>, in namespace: String, through: Timestamp, _ context: GateContext
+    private mutating func assumeEmptyNodes(
+        of owners: Set<WorkloadID>, in namespace: String, through: Timestamp, _ costs: PodCosts?, _ context: GateContext
     ) {
+        let runs: [PodCosts.Run: WorkloadAmount] = costs?.runs.filter { owners.contains($0.key.owner) } ?? [:]
         // The lease of a deleted workload can be forgotten before its node has even started.
         let titles: Set<String> = Set(status.objects.values)
-        let bill: UnusedNodes.Bill = context.commitments.existing.unused.bill(
-            during: status.through...through, continuing: status.unusedNodes, context
-        ) { pod in
+        bill = EmptyNodeBill(of: status, through: through, measured: runs, context) { pod in
             pod.namespace == namespace
                 && pod.chain.contains { owners.contains($0) || titles.contains("\($0.kind.name)/\($0.name)") }
         }
-        (status.assumed, unusedNodes, status.unusedNodes) = (status.assumed + bill.due, bill.later, bill.names)
+        (status.assumed, status.emptyNodes) = (status.assumed + bill.due, bill.nodes)
     }
 
     private mutating func charge(_ cost: Money, to owner: WorkloadID, untilNow: Money) {
@@ -172,18 +171,12 @@ package struct GrantMeter: Sendable {
         }
         (status.endedAt, status.hourly, status.gpus) = (now.withoutFraction, .zero, 0)
         // An empty node can stay for hours, and the report must not wait for it.
-        status.assumed = emptyNodes.values.reduce(status.assumed + unusedNodes, +)
+        status.assumed = emptyNodes.values.reduce(status.assumed + bill.deferred + bill.later, +)
+        (status.emptyNodes, status.unsettled) = (bill.nodes, nil)
         let kept: [String] = keptNodes.sorted { $0.value > $1.value }.prefix(3).map {
             "\($0.kind.name) \($0.name), which it does not end, keeps an accelerator node for \($1.text) \(status.currency ?? "") per hour"
         }
-        var parts: [String] =
-            [status.reportText] + (emptyNodes.isEmpty ? [] : ["at its end, its empty nodes had yet to leave"]) + kept
-        if let name = status.unusedNodes.first {
-            let count: String = NumberText.count(status.unusedNodes.count, "node")
-            parts.append(
-                "\(count) without any pod still existed, so check that \(name)\(status.unusedNodes.count > 1 ? " and the others leave" : " leaves")"
-            )
-        }
+        let parts: [String] = [status.reportText] + bill.remarks(in: status.currency ?? "") + kept
         (status.report, status.delay) = (parts.joined(separator: "; "), nil)
     }
 

@@ -184,6 +184,8 @@ extension GrantStatus {
         if earlier == nil || endedAt != nil {
             id = String(ContentDigest.sha256([.string(request.uid), now.microTime.json]).suffix(16))
             (from, through) = (now.withoutFraction, now.withoutFraction)
+            // Its end has assumed that they stay empty. From now on they are counted again.
+            assumed = max(.zero, emptyNodes.reduce(assumed) { $0 - $1.cost(from: now) })
         }
         (noticeAt, stoppedAt, endReason, revokedBy, endedAt, report) = (nil, nil, nil, nil, nil, nil)
         (self.terms, countsNodes) = (terms, true)
