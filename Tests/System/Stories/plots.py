@@ -65,7 +65,7 @@ NAMED = {
     **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},
     **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume")},
     **{name: Plot("grant", name) for name in ("preview", "late-steps", "cpu-task", "kept-node")},
-    **{name: Plot("chart", name) for name in ("granted-release", "null-key", "overlong-name")},
+    **{name: Plot("chart", name) for name in ("granted-release", "null-key", "long-names")},
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "idle-connections")},
 }
 

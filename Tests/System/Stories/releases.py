@@ -109,7 +109,12 @@ class ChartStory(ReleaseStory):
         data = self.admin.get(secret)["data"]
         require(data == {"password": "Mg=="}, f"the Secret has {data}")
 
-    def overlong_name(self):
+    def long_names(self):
+        for length in 300, 1024:
+            self.role["metadata"]["name"] = "r" * length
+            task = self.refused(lambda: self.agent.create(self.role), "interlock wait")
+            self.admit(make("AgentTask", task, self.name))
+            patiently(lambda: self.agent.create(self.role))
         self.role["metadata"]["name"] = "r" * 2000
         try:
             text = str(patiently(lambda: self.agent.create(self.role)))

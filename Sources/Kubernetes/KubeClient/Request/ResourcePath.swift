@@ -57,8 +57,9 @@ struct ResourcePath: Sendable, Hashable {
 
     /// The API server's own check of path segments, and no control characters.
     private static func check(_ segment: String, _ what: String) throws(InvalidPath) {
-        guard !segment.isEmpty, segment.utf8.count <= 253 else {
-            throw InvalidPath(message: "\(what) has 1 to 253 bytes, not \(segment.utf8.count)")
+        // The names of roles can be longer than the usual 253 bytes.
+        guard !segment.isEmpty, segment.utf8.count <= 4_096 else {
+            throw InvalidPath(message: "\(what) has 1 to 4096 bytes, not \(segment.utf8.count)")
         }
         guard segment != ".", segment != "..",
             segment.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7f && $0 != UInt8(ascii: "/") && $0 != UInt8(ascii: "%") })

@@ -60,7 +60,7 @@ struct AgentWrite: Sendable {
             write.requested(
                 named: title == nil ? name : "\(write.target.kind.name.lowercased().prefix(50))-\(index + 1)")
         }
-        spec.objective = title ?? requested[0].title
+        spec.objective = title ?? String(requested[0].title.unicodeScalars.prefix(400))
         spec.justification = AgentTaskSpec.noJustification
         spec.writes = requested.map(\.masked)
         spec.deadline = .hours(24)
