@@ -379,4 +379,16 @@ struct TurnoverTests {
             try Live("DaemonSet", pods: ["old", "old"]).loss(["template": ["spec": ["tolerations": [["key": "a"]]]]])
                 == "")
     }
+
+    @Test("Revert does not repeat a change that was undone", arguments: [false, true])
+    func revertedUndo(isUndo: Bool) throws {
+        var world = try WriteWorld("{allow: [{actions: [Reconfigure, Revert]}]}")
+        let (plain, secret) = (
+            WriteWorld.web(), WriteWorld.web(container: ["envFrom": [["secretRef": ["name": "db"]]]])
+        )
+        var removal = world.request(ObjectWrite(from: secret, to: plain))
+        removal.changes[0].state.restoresRevision = isUndo
+        world.record(removal)
+        #expect(world.decide(ObjectWrite(from: plain, to: secret)) == (isUndo ? .requireApproval : .allow))
+    }
 }

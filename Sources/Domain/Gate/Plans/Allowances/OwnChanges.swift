@@ -98,8 +98,9 @@ struct OwnChanges {
         guard change.through == nil, change.operation != .delete, change.direct?.verb != .connect else { return nil }
         // An object has no UID yet when its task is admitted.
         guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
-        let inverse: String = key(
-            of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
+        // To revert an undo would repeat the change, perhaps one that was approved only once.
+        let fields: [FieldDifference] = change.state.restoresRevision ? [] : decoded.differences
+        let inverse: String = key(of: fields.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
         guard mayMeetBreaker else { return step(inverse) }
         // Otherwise the agent could go back to what has opened its circuit breaker.
         return isReturn ? nil : step("\(inverse) \(state(change.before)) \(state(change.after))")
