@@ -410,6 +410,8 @@ struct WriteWatchTests {
             ("FailedCreate", "exceeded quota", true),
             ("FailedMount", "configmap references non-existent config key: a", true),
             ("FailedMount", "secret \"db\" not found", true),
+            ("FailedCreatePodSandBox", "OCI runtime create failed", true),
+            ("FailedCreatePodSandBox", "failed to setup network for sandbox", false),
             ("FailedMount", "timed out waiting for the condition", false),
         ])
     func event(reason: String, note: String, isReported: Bool) {
@@ -481,7 +483,7 @@ struct WriteWatchTests {
         let (before, service) = (shop.web, WriteWorld.object("Service", ["spec": ["selector": ["app": "typo"]]]))
         shop.metadata["annotations"] = ["kubectl.kubernetes.io/restartedAt": "noon"]
         shop.write(from: before, to: shop.web)
-        shop.updated = 2
+        (shop.pods, shop.updated) = ([Self.pod(ready: 5), Self.pod(ready: 5)], 2)
         shop.pass(gap)
         shop.write(from: service, to: service.merging(patch: ["spec": ["selector": ["app": "web"]]]))
         shop.write(["args": ["--bad"]])
@@ -596,5 +598,96 @@ struct WriteWatchTests {
         _ = agent.status.add(regression, breakers: ["guard": try CircuitBreaker(json: ["regressions": 1])])
         let verdict = Gate.assess(restart(from: 1, to: isUndo ? 0 : 2), in: world.context).verdict
         #expect(verdict.decision == (isUndo ? .allow : .requireApproval))
+    }
+
+    @Test("a mounted ConfigMap that fails the probes does not take an earlier rollout with it")
+    func mountedAfterRepair() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        (shop.pods, shop.updated) = ([Self.pod(ready: 5), Self.pod(ready: 5)], 2)
+        shop.pass(70)
+        shop.editSettings()
+        let unready: JSONValue = [["type": "Ready", "status": "False", "lastTransitionTime": Self.time(80)]]
+        shop.pods = shop.pods.map { $0.merging(patch: ["status": ["conditions": unready]]) }
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w2"]])
+    }
+
+    @Test("a pod that has recovered with a new ConfigMap neither hides the next failure nor loses that ConfigMap")
+    func recoveredPod() {
+        var shop = Shop()
+        let crashes = Self.crashed(at: -5).merging(patch: [
+            "restartCount": 4, "lastState": ["terminated": ["startedAt": Self.time(-6)]],
+        ])
+        shop.pods[1] = Self.pod(created: -100, crashes)
+        shop.editSettings()
+        let running = crashes.merging(patch: ["state": ["running": ["startedAt": Self.time(5)]]])
+        (shop.pods[1], shop.updated) = (Self.pod(created: -100, ready: 6, running), 2)
+        shop.pass(30)
+        shop.write(["command": ["false"]])
+        shop.pods.append(Self.pod(created: 30, Self.crashed(at: 31)))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.writes) == [["w2"]])
+    }
+
+    @Test("a ConfigMap with which no pod has started stays a suspect, whoever wrote it", arguments: [true, false])
+    func unreadConfigMap(isOwn: Bool) {
+        var shop = Shop()
+        if isOwn { shop.editSettings() }
+        shop.settings = ["metadata": ["name": "settings", "managedFields": [["time": Self.time(0)]]]]
+        // The undo returns to the old pods.
+        for image in ["web:2", "web:1"] { shop.write(["image": image.json]) }
+        shop.updated = 2
+        shop.pass(70)
+        shop.write(["image": "web:3"])
+        shop.pods.append(Self.pod(created: 70, Self.crashed(at: 71)))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.writes) == [isOwn ? ["w4", "w1"] : ["w3"]])
+        #expect(shop.reports.map(\.regression.isDoubtful) == [isOwn ? nil : true])
+    }
+
+    @Test("a person's other edit hides a write only if its rollout had finished", arguments: [0, 2])
+    func editDuringRollout(updated: Int) {
+        var shop = Shop()
+        shop.write(["command": ["serve"]])
+        shop.updated = updated
+        shop.pass(10)
+        shop.container["args"] = ["--verbose"]
+        shop.pods.append(Self.pod(created: 10, Self.crashed(at: 11)))
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.isDoubtful) == (updated == 0 ? [true] : []))
+    }
+
+    @Test("a bad probe after a good image is reported within two minutes")
+    func probeAfterImage() {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.updated = 2
+        shop.pass(20)
+        shop.write(Self.probe)
+        shop.pods.append(Self.pod(created: 20))
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w2"]])
+    }
+
+    @Test("a write that turns a stuck rollout into an outage is a regression")
+    func stoppedLastPods() {
+        var shop = Shop()
+        shop.pods.append(Self.pod(created: -300, Self.waiting("ImagePullBackOff")))
+        shop.write(from: shop.web, to: shop.web.merging(patch: ["spec": ["strategy": ["type": "Recreate"]]]))
+        shop.pods.removeFirst(2)
+        shop.pass(60)
+        #expect(shop.results["w1"]?.result == .regressed)
+    }
+
+    @Test(
+        "a pod that is ready again counts only after late crashes or a lack of memory",
+        arguments: [(2, "Error", false), (80, "Error", true), (2, "OOMKilled", true)])
+    func readyBetweenCrashes(length: Int, reason: String, isReported: Bool) {
+        var shop = Shop()
+        shop.write(["image": "web:2"])
+        shop.pods[1] = Self.pod(ready: length + 1, Self.crashed(at: length, reason).merging(patch: ["restartCount": 2]))
+        shop.pass(120)
+        #expect(shop.reports.isEmpty != isReported)
     }
 }

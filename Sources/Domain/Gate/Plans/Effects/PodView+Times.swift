@@ -54,9 +54,8 @@ extension PodView {
         return change - start >= .seconds(10) ? change : nil
     }
 
-    /// From its creation, as for its first start; nil if no container has crashed or lost its readiness.
-    var timeToFailure: Duration? {
-        if let lostReadinessAt, let createdAt { return lostReadinessAt - createdAt }
+    /// From its creation, as for its first start; nil if no container has crashed.
+    var timeToCrash: Duration? {
         let condition: JSONValue? = object[path: "status", "conditions"]?.arrayValue?.first {
             $0["type"] == "Initialized"
         }

@@ -29,7 +29,8 @@ enum PodFailure: Sendable, Hashable {
         let isDown: Bool
         let hasNewConfiguration: Bool
         let missingConfigMaps: [String]
-        let unmountedPods: Set<String>
+        /// Errors from events, by the UIDs of pods.
+        let refusals: [String: String]
 
         var changesProbe: Bool { !aspects.isDisjoint(with: [.changedProbe, .newProbe]) }
     }
@@ -69,11 +70,14 @@ enum PodFailure: Sendable, Hashable {
         let reasons: [String] = pod.containers.compactMap { $0[path: "state", "waiting", "reason"]?.stringValue }
         let crash = pod.crashes.first { $0.at >= background.since }
         let isNew: Bool = pod.createdAt ?? now >= background.since
+        // A container that waits for something else fails quickly, and then works.
+        let tolerated: Int = crash?.cause == "OOMKilled" ? 0 : crash?.length ?? .zero >= Self.margin ? 1 : 2
         if let reason = reasons.first(where: Self.imageReasons.contains) {
             self = .image(reason: reason)
         } else if let reason = reasons.first(where: Self.startReasons.contains) {
             self = .start(reason: reason)
-        } else if let crash, !pod.hasReadyContainers || background.changesProbe || (isNew && crash.restarts >= 3) {
+        } else if let crash, !pod.hasReadyContainers || background.changesProbe || (isNew && crash.restarts > tolerated)
+        {
             self = .crash(cause: crash.cause)
         } else if reasons.contains("CrashLoopBackOff") {
             self = .start(reason: "CrashLoopBackOff")
@@ -106,9 +110,7 @@ enum PodFailure: Sendable, Hashable {
             if let name = needed.first(where: background.missingConfigMaps.contains) {
                 return .start(reason: "the ConfigMap \(name) does not exist")
             }
-            if background.unmountedPods.contains(pod.uid ?? "") {
-                return .start(reason: "a volume names a missing Secret, ConfigMap or key")
-            }
+            if let reason = background.refusals[pod.uid ?? ""] { return .start(reason: reason) }
             return age >= longestStart ? .neverReady : nil
         }
         // The kubelet restarts a container that exceeds the time of its startup probe.

@@ -17,7 +17,7 @@ struct WorkloadFailure {
     private(set) var doubt: String?
 
     /// - Parameters:
-    ///   - writes: the open writes that can affect the workload, the oldest first.
+    ///   - writes: the open writes that can affect the workload and are not known to work, the oldest first.
     ///   - wasFailing: whether the previous reading showed a failure.
     ///   - rolledOutAt: when all pods were last seen ready with the template of the writes.
     init?(
@@ -48,11 +48,15 @@ struct WorkloadFailure {
             since: since, aspects: aspects,
             usualStart: baselines.compactMap(\.startSeconds).max().map { .seconds($0) }, isDown: serving == 0,
             hasNewConfiguration: writes.contains { $0.kind == .configMap },
-            missingConfigMaps: workload.missingConfigMaps, unmountedPods: workload.refused)
+            missingConfigMaps: workload.missingConfigMaps, refusals: workload.refused)
         let failures: [PodFailure] = workload.pods.compactMap { PodFailure(of: $0, background, at: now) }
         let hasLostPods: Bool = serving < min(before.ready, workload.desired)
         let recovered: Int = workload.recovered(since: since, countsRestarts: failures.allSatisfy(\.isAtStart))
-        let isWorse: Bool = before.failing <= recovered || (failures.count > before.failing && hasLostPods)
+        let hasStoppedLastPods: Bool =
+            serving == 0 && before.isRolledOut != true
+            && workload.pods.count(where: \.isActive) < before.ready + before.failing
+        let isWorse: Bool =
+            before.failing <= recovered || (hasLostPods && (failures.count > before.failing || hasStoppedLastPods))
         let own: [RecordedWrite] = writes.filter { $0.kind != .configMap && $0.kind != .service }
         let left: String = writes.last?.baseline(of: workload.title)?.template ?? ""
         if isWorse, let failure = failures.first {
@@ -69,14 +73,16 @@ struct WorkloadFailure {
             {
                 doubt = doubt ?? "its pods were ready after the write, and only their replacements fail"
             }
-            if !workload.hasSpec(of: left) { keepWritesInForce(for: failure, wasFailing: wasFailing) }
-            dropWritesThatWorked(before: failure)
+            if !workload.hasSpec(of: left) {
+                keepWritesInForce(for: failure, wasFailing: wasFailing, hasWorked: rolledOutAt != nil)
+            }
+            dropWrites(unrelatedTo: failure)
         } else if before.failing == 0, workload.cannotCreatePods, aspects.contains(.template),
             workload.hasSpec(of: left), hasLostPods || workload.updated < before.ready
         {
             self.writes = own
             text = "\(workload.title) cannot create pods, with \(workload.readiness)"
-            dropWritesThatWorked(before: nil)
+            dropWrites(unrelatedTo: nil)
         } else if workload.kind == .daemonSet, workload.desired == 0, aspects.contains(.placement),
             workload.hasSpec(of: left)
         {
@@ -99,23 +105,8 @@ struct WorkloadFailure {
     /// The report's command rolls back all its writes, so it must not name a repair or a scale-up that came before the failure.
     ///
     /// - Parameter failure: nil if no pod was created.
-    private mutating func dropWritesThatWorked(before failure: PodFailure?) {
+    private mutating func dropWrites(unrelatedTo failure: PodFailure?) {
         if writes.contains(where: \.changesWhatPodsRun) { writes.removeAll { $0.kind == .service } }
-        guard failure != .lostReadiness else { return }
-        // A container that takes a while to crash has not shown by its readiness that its template works.
-        let proof: Duration =
-            failure?.isAtStart == false
-            ? (workload.pods.compactMap(\.timeToFailure).max() ?? .zero) + .seconds(5) : .zero
-        let own: [RecordedWrite] = writes.filter(\.replacesPods)
-        let first: RecordedWrite? = Array(zip(own, own.dropFirst())).last { earlier, later in
-            (later.changesWhatPodsRun || writes.contains { $0.kind == .configMap && $0.at > earlier.at })
-                && later.baseline(of: workload.title).map { $0.isRolledOut == true && $0.failing == 0 } == true
-                && later.at - earlier.at >= proof
-        }?.1
-        // The pods that were ready have also read the ConfigMaps that were written before their template.
-        if let first, let proven = own.prefix(while: { $0.id != first.id }).last {
-            writes.removeAll { $0.at <= proven.at && $0.at < first.at }
-        }
         if case .image = failure, writes.contains(where: workload.hasImage) {
             let agents: [String] = writes.filter(\.changesImage).map(\.agent)
             writes.removeAll { !agents.contains($0.agent) }
@@ -128,12 +119,14 @@ struct WorkloadFailure {
     }
 
     /// After someone else's change of the pod spec, only a write whose values are still in force can matter.
-    private mutating func keepWritesInForce(for failure: PodFailure, wasFailing: Bool) {
+    private mutating func keepWritesInForce(for failure: PodFailure, wasFailing: Bool, hasWorked: Bool) {
         if case .image = failure {
             writes = writes.filter(workload.hasImage)
             return
         }
-        if !wasFailing { writes = writes.filter { $0.kind == .configMap } }
+        if !wasFailing {
+            writes = writes.filter { $0.kind == .configMap || (!hasWorked && workload.mayHaveValue(of: $0)) }
+        }
         doubt = "someone else has changed its pod spec since"
     }
 
@@ -148,21 +141,19 @@ struct WorkloadFailure {
             let isOwn: Bool = writes.contains {
                 $0.kind == .configMap && $0.name == name && time >= $0.at + .seconds(-2) && time <= $0.at + .seconds(4)
             }
-            // An older change matters only if no write explains the failure, or if it came after them.
-            let start: Timestamp =
-                writes.contains(where: \.changesWhatPodsRun) ? since + .seconds(1) : since + (.zero - Self.recentChange)
-            return !isOwn && time >= start
+            // An older change matters only if no write explains the failure, or if no pod has become ready with it.
+            let isExplained: Bool =
+                writes.contains(where: \.changesWhatPodsRun) && workload.firstReadyStart(after: time) != nil
+            return !isOwn && (time > since || (!isExplained && since - time <= Self.recentChange))
         }.sorted { $0.key < $1.key }
         return others.first.map { "its ConfigMap \($0.key) was also changed, at \($0.value)" }
     }
 }
 
 extension RecordedWrite {
-    var replacesPods: Bool { kind == .pod || verb == .create || observation?.aspects.isEmpty == false }
-
     var changesImage: Bool { changes.contains { $0.path.hasSuffix("/image") } }
 
-    fileprivate var changesWhatPodsRun: Bool {
+    var changesWhatPodsRun: Bool {
         kind == .configMap || verb == .create || observation?.aspects.contains(.template) == true
     }
 }

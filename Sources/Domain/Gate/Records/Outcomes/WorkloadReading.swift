@@ -13,8 +13,8 @@ package struct WorkloadReading: Sendable {
     package var selected: [PodView]?
     private(set) var configMapChanges: [String: Timestamp] = [:]
     private(set) var missingConfigMaps: [String] = []
-    /// The UIDs among `stalled` whose events show a lasting error.
-    private(set) var refused: Set<String> = []
+    /// The UIDs among `stalled` whose events show a lasting error, each with that error.
+    private(set) var refused: [String: String] = [:]
 
     package init(_ kind: TargetKind, _ object: JSONValue) {
         self.kind = kind
@@ -68,7 +68,7 @@ package struct WorkloadReading: Sendable {
 
     var updated: Int { (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 }
 
-    var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") || refused.contains(uid ?? "") }
+    var cannotCreatePods: Bool { status.hasCondition("ReplicaFailure") || refused[uid ?? ""] != nil }
 
     /// The UIDs of the workload and of a pod, if only their events can tell why they make no progress.
     package var stalled: [String] {
@@ -80,16 +80,19 @@ package struct WorkloadReading: Sendable {
         return [lacksPods ? uid : nil, waiting?.uid].compactMap(\.self)
     }
 
-    /// A disk can take minutes to attach, so only a missing ConfigMap, Secret or key counts as a failed mount.
+    /// A disk or a network can take minutes, so only the errors that come from the pod spec count.
     package mutating func note(events: [JSONValue], of uid: String) {
         // The kubelet pulls images after it has mounted all volumes.
         guard !events.contains(where: { $0["reason"] == "Pulling" }) else { return }
         for event in events {
-            let isMissing: Bool =
-                event["note"]?.stringValue?.contains(#/non-existent \w+ key|(configmap|secret) "\S+" not found/#)
-                == true
-            if event["reason"] == "FailedCreate" || (event["reason"] == "FailedMount" && isMissing) {
-                refused.insert(uid)
+            let note: String = event["note"]?.stringValue ?? ""
+            switch event["reason"]?.stringValue {
+            case "FailedCreate": refused[uid] = "FailedCreate"
+            case "FailedMount" where note.contains(#/non-existent \w+ key|(configmap|secret) "\S+" not found/#):
+                refused[uid] = "a volume names a missing Secret, ConfigMap or key"
+            case "FailedCreatePodSandBox" where note.contains(#/OCI runtime|memory|cgroup/#):
+                refused[uid] = "FailedCreatePodSandBox"
+            default: break
             }
         }
     }
@@ -119,6 +122,21 @@ package struct WorkloadReading: Sendable {
     func hasImage(of write: RecordedWrite) -> Bool {
         let images: [JSONValue?] = PodView.template(in: object["spec"]).containerSpecs.map { $0["image"] }
         return write.changes.contains { $0.path.hasSuffix("/image") && images.contains($0.to) }
+    }
+
+    /// Whether its pod spec may still have a value of the write. Hidden values cannot be compared.
+    func mayHaveValue(of write: RecordedWrite) -> Bool {
+        write.changes.contains { field in
+            let steps: [String] = ChangedField.steps(of: field.path)
+            return steps.starts(with: ["spec", "template", "spec"])
+                && ChangedField.value(at: steps, in: object).map { OpenFields.masking($0, at: steps, of: kind) }
+                    == field.to
+        }
+    }
+
+    /// When the first of its ready pods started that has certainly read a ConfigMap of this time.
+    func firstReadyStart(after time: Timestamp) -> Timestamp? {
+        pods.filter(\.isReady).compactMap(\.runningSince).filter { $0 >= time.withoutFraction }.min()
     }
 
     var readiness: String { "\(ready) of \(desired) pods ready" }
@@ -189,7 +207,7 @@ package struct WorkloadReading: Sendable {
             // A restart can have replaced the older pods by now.
             workload.ready = older.isEmpty ? (wasAvailable(at: start) ? desired : ready) : older.count - failing
             workload.failing = cannotCreatePods ? unready : 0
-            workload.isRolledOut = nil
+            if older.count < pods.count { workload.isRolledOut = nil }
         }
         workload.failing = max(workload.failing, failing)
         workload.startSeconds = older.shortestStart ?? workload.startSeconds
@@ -209,9 +227,13 @@ extension ObservedWorkload {
 }
 
 extension PodView {
-    /// Many containers restart once, because something that they need starts after them.
+    /// Many containers restart once, because something that they need starts after them. One that has run for twice as long
+    /// as before its last crash has recovered.
     fileprivate func wasRestarting(before time: Timestamp) -> Bool {
-        crashes.contains { $0.restarts != 1 && $0.at < time && time - $0.at < .seconds(900) }
+        crashes.contains {
+            $0.restarts != 1 && $0.at < time && time - $0.at < .seconds(900)
+                && time - (runningSince ?? time) < $0.length * 2 + .seconds(10)
+        }
     }
 }
 

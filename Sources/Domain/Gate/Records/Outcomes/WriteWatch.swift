@@ -11,9 +11,9 @@ package struct WriteWatch: Sendable {
     /// The agent's own next write can reach the watch a moment after the workload shows it.
     private static let foreignConfirmation: Duration = .seconds(5)
     /// A workload that is ready this long after a write clears that write of later failures, unless these take longer.
-    private static let clearingTime: Duration = .seconds(60)
+    static let clearingTime: Duration = .seconds(60)
 
-    private static let clearance: String = "its pods were ready until the next write"
+    private static let clearance: String = "the workload was ready at a later write"
 
     /// The oldest first.
     package private(set) var writes: [RecordedWrite] = []
@@ -33,6 +33,7 @@ package struct WriteWatch: Sendable {
         watched.changes = write.changes.filter {
             write.kind == .service || $0.path.hasSuffix("/image") || $0.path.contains("/labels/")
                 || $0.path.contains("/ports")
+                || ($0.path.hasPrefix("/spec/template/spec/") && write.changes.count <= 32)
         }
         watched.sealed = nil
         writes.insert(watched, at: writes.firstIndex { $0.at > write.at } ?? writes.endIndex)
@@ -75,7 +76,7 @@ package struct WriteWatch: Sendable {
             }
             return write.observes(workload.title)
                 && (isThorough || !workload.isSettled || failingSince[workload.title] != nil
-                    || now >= write.at + WriteObservation.time)
+                    || now >= write.at + WriteObservation.time || write.isUnread(by: workload.title))
         }
     }
 
@@ -108,16 +109,14 @@ package struct WriteWatch: Sendable {
         let titles: [String] = writes.flatMap { $0.observation?.workloads.map(\.title) ?? [] }.withoutRepetition
         var failures: [WorkloadFailure] = []
         for title in titles {
+            if let reading = readings[title] { noteReaders(in: reading) }
             let all: [RecordedWrite] = writes.filter { $0.observes(title) }
-            let slowest: Duration? = readings[title]?.pods.filter {
-                $0.createdAt ?? now >= all.first?.at.withoutFraction ?? now
-            }
-            .compactMap(\.timeToFailure).max()
-            let innocent: Set<String> = cleared(for: title, failingAfter: slowest ?? .zero)
+            let innocent: Set<String> = all.cleared(for: title, seeing: readings[title]?.pods ?? [])
             for write in all where innocent.contains(write.id) && now >= write.at + WriteObservation.time {
                 release(title, from: write, as: .noRegression, Self.clearance)
             }
             let own: [RecordedWrite] = all.filter { !innocent.contains($0.id) }
+            if rolledOutAt[title] ?? now <= own.last?.at ?? now { rolledOutAt[title] = nil }
             guard let reading = readings[title], canMatter(own, to: reading) else {
                 failingSince[title] = nil
                 foreignSince[title] = foreignSince[title] ?? now
@@ -130,7 +129,6 @@ package struct WriteWatch: Sendable {
                 continue
             }
             foreignSince[title] = nil
-            if rolledOutAt[title] ?? now < own.last?.at ?? now { rolledOutAt[title] = nil }
             if reading.isRolledOut, failingSince[title] == nil { rolledOutAt[title] = now }
             let failure = WorkloadFailure(
                 of: reading, after: own, services: services, wasFailing: failingSince[title] != nil,
@@ -146,18 +144,14 @@ package struct WriteWatch: Sendable {
         return regressions
     }
 
-    /// The IDs of the writes whose pods were still ready at a later write, and for longer than a failure takes.
-    private func cleared(for title: String, failingAfter time: Duration = .zero) -> Set<String> {
-        let witness: RecordedWrite? = writes.last {
-            $0.title == title && $0.baseline(of: title).map { $0.failing == 0 && $0.isRolledOut == true } == true
+    private mutating func noteReaders(in workload: WorkloadReading) {
+        for write in writes where write.isUnread(by: workload.title) {
+            guard let start = workload.firstReadyStart(after: write.at), var observation = write.observation,
+                let index = observation.workloads.firstIndex(where: { $0.title == workload.title })
+            else { continue }
+            observation.workloads[index].readAt = max(start, write.at)
+            set(observation, of: write)
         }
-        guard let witness else { return [] }
-        let older: [RecordedWrite] = writes.filter {
-            $0.observes(title) && witness.at - $0.at >= max(Self.clearingTime, time + .seconds(5))
-        }
-        // Only pods that started after a write to a ConfigMap have certainly read it.
-        let start: Timestamp? = older.last(where: \.replacesPods)?.at
-        return Set(older.filter { write in write.title == title || start.map { write.at <= $0 } == true }.map(\.id))
     }
 
     /// False if someone else has changed the pod spec, and no failure could be traced to the writes any longer.
@@ -165,6 +159,7 @@ package struct WriteWatch: Sendable {
         workload.hasSpec(of: own.last?.baseline(of: workload.title)?.template ?? "")
             || failingSince[workload.title] != nil
             || own.contains { $0.kind == .configMap || workload.hasImage(of: $0) }
+            || (rolledOutAt[workload.title] == nil && own.contains(where: workload.mayHaveValue))
     }
 
     private mutating func measure(_ write: RecordedWrite, among workloads: [WorkloadReading]) {
@@ -214,6 +209,9 @@ package struct WriteWatch: Sendable {
         {
             return conclude(write, .superseded, "its image was replaced since")
         }
+        if write.kind == .service, write.verb == .delete {
+            return conclude(write, .unknown, "Interlock cannot see whether clients still reach the pods")
+        }
         let baselines: [ObservedWorkload] = write.observation?.workloads ?? []
         let unsettled: [ObservedWorkload] = baselines.filter {
             readings[$0.title]?.isSettled != true || failingSince[$0.title] != nil
@@ -239,7 +237,7 @@ package struct WriteWatch: Sendable {
 
     /// Stops observing one workload. A write to a ConfigMap can have others.
     private mutating func release(_ title: String, because reason: String) {
-        let innocent: Set<String> = cleared(for: title)
+        let innocent: Set<String> = writes.filter { $0.observes(title) }.cleared(for: title)
         for write in writes where write.observes(title) {
             let isCleared: Bool = innocent.contains(write.id)
             release(
@@ -275,4 +273,8 @@ extension RecordedWrite {
     func baseline(of workload: String) -> ObservedWorkload? { observation?.workloads.first { $0.title == workload } }
 
     func observes(_ workload: String) -> Bool { baseline(of: workload) != nil }
+
+    fileprivate func isUnread(by workload: String) -> Bool {
+        kind == .configMap && baseline(of: workload).map { $0.readAt == nil } == true
+    }
 }

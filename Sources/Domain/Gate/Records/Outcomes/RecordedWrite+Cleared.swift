@@ -1,0 +1,35 @@
+import InterlockAPI
+import KubeCore
+
+/// For the open writes of one workload, the oldest first. A report must not name a write that worked, because its command would
+/// undo a repair.
+extension [RecordedWrite] {
+    /// The IDs of those whose pods were ready at a later write, and had run for longer than the present failure takes.
+    ///
+    /// - Parameter pods: of the workload.
+    func cleared(for title: String, seeing pods: [PodView] = []) -> Set<String> {
+        let witnesses: [RecordedWrite] = filter { write in
+            write.baseline(of: title).map { $0.failing == 0 && $0.isRolledOut == true } == true
+        }
+        guard let latest = witnesses.last else { return [] }
+        let proof: Duration = pods.compactMap(timeToFailure).max().map { $0 + .seconds(5) } ?? .zero
+        let lastChange: Timestamp? = last { $0.changesWhatPodsRun && $0.at <= latest.at }?.at
+        let cleared: [RecordedWrite] = filter { write in
+            guard write.kind != .service,
+                let start = write.kind == .configMap ? write.baseline(of: title)?.readAt : write.at
+            else { return false }
+            // Without another change, a failure needs time to show. So does a Service that has lost its pods.
+            let isFollowed: Bool = lastChange.map { $0 > start } == true && !ServiceReading.canBeAffected(by: write)
+            return latest.at - start >= (isFollowed ? proof : Swift.max(proof, WriteWatch.clearingTime))
+        }
+        return Set(cleared.map(\.id))
+    }
+
+    /// Nil unless the pod was started after the first write, and has crashed or lost its readiness.
+    private func timeToFailure(of pod: PodView) -> Duration? {
+        guard let created = pod.createdAt, let first, created >= first.at.withoutFraction else { return nil }
+        guard let lost = pod.lostReadinessAt else { return pod.timeToCrash }
+        // A running pod sees the new content of a mounted ConfigMap.
+        return contains { $0.kind == .configMap && $0.at > created && $0.at <= lost } ? nil : lost - created
+    }
+}
