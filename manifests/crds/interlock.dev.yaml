@@ -2816,6 +2816,16 @@ spec:
                       - hourly
                       - until
                     x-kubernetes-list-type: atomic
+                  usedNodes:
+                    description: Autoscaled nodes on which its pods run.
+                    type: array
+                    items:
+                      type: string
+                    x-kubernetes-list-type: atomic
+                  waitedAt:
+                    description: When a pod last waited for a node that may have come too late for it.
+                    type: string
+                    format: date-time
                   hourly:
                     description: Hourly cost of its running pods.
                     type: string
@@ -15741,6 +15751,10 @@ spec:
                                 description: How long its pods had taken to become ready.
                                 type: integer
                                 format: int64
+                              startedAt:
+                                description: When the latest of its ready pods had started.
+                                type: string
+                                format: date-time
                               readAt:
                                 description: 'For a ConfigMap: when a pod that is ready started with the written values.'
                                 type: string

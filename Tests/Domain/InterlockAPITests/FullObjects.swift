@@ -198,7 +198,8 @@ enum FullObjects {
             from: "2026-11-21T10:08:59Z", until: "2026-11-21T10:08:59Z", through: "2026-11-21T10:08:59Z", spent: "12", assumed: "1",
             hourly: "55", gpus: 8, objects: {u: Job/train}, overrun: "5", queued: 2, unleased: [u], countsNodes: true, workloadCount: 1, writeCount: 2, costs: {Job train: "12"},
             writes: [{at: "2026-11-21T10:08:59Z", summary: Create Job train}], takenOver: [Job keep], noticeAt: "2026-11-21T10:08:59Z",
-            stoppedAt: "2026-11-21T10:08:59Z", endReason: Revoked, revokedBy: alice, delay: d, unsettled: "1", emptyNodes: [{name: a, hourly: "1", until: "2026-11-21T10:08:59Z", unused: true}], endedAt: "2026-11-21T10:08:59Z", report: r}
+            stoppedAt: "2026-11-21T10:08:59Z", endReason: Revoked, revokedBy: alice, delay: d, unsettled: "1", usedNodes: [b], waitedAt: "2026-11-21T10:08:59Z",
+            emptyNodes: [{name: a, hourly: "1", until: "2026-11-21T10:08:59Z", unused: true}], endedAt: "2026-11-21T10:08:59Z", report: r}
           restoredAt: "2026-11-21T10:08:59Z"
           problem: {message: not allowed, count: 2, until: "2026-11-21T10:18:59Z"}
           sandbox: {claim: c, name: warm-7, addresses: [10.0.0.1], from: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:18:59Z"}

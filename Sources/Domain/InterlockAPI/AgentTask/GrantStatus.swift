@@ -27,6 +27,8 @@ package struct GrantStatus: SchemaObject {
     package var assumed: Money = .zero
     package var unsettled: Money?
     package var emptyNodes: [EmptyNode] = []
+    package var usedNodes: [String] = []
+    package var waitedAt: Timestamp?
     package var hourly: Money = .zero
     package var gpus: Int = 0
     package var queued: Int?
@@ -69,6 +71,8 @@ package struct GrantStatus: SchemaObject {
             "unsettled", \.unsettled,
             "Cost that is not counted yet, of pods that have just ended and of nodes that are starting."),
         .collection("emptyNodes", \.emptyNodes, "Nodes without pods that it pays for.", .atomicItems),
+        .collection("usedNodes", \.usedNodes, "Autoscaled nodes on which its pods run.", .atomicItems),
+        .optional("waitedAt", \.waitedAt, "When a pod last waited for a node that may have come too late for it."),
         .observed("hourly", \.hourly, "Hourly cost of its running pods."),
         .observed("gpus", \.gpus, "GPUs of its unfinished workloads, without those that wait in a queue."),
         .optional(

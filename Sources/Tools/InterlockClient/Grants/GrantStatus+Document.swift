@@ -14,6 +14,7 @@ extension GrantStatus {
         var document: JSONValue = json
         (document["objects"], document["rules"], document["unsettled"]) = (nil, nil, nil)
         (document["unleased"], document["countsNodes"]) = (nil, nil)
+        (document["usedNodes"], document["waitedAt"]) = (nil, nil)
         document["state"] = .string(state)
         document["left"] = left(at: now)?.json
         document["summary"] = .string(summary(at: now))

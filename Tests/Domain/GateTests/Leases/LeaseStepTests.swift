@@ -325,4 +325,17 @@ struct LeaseStepTests {
         }
         #expect(!world.lease.hasOrphans(among: world.around, beside: heirs))
     }
+
+    @Test("the expected end of a grant's money stops nothing, however late the step is", arguments: [false, true])
+    func estimatedEnd(isMeasured: Bool) {
+        var (world, grant) = (LeaseWorld(), GrantStatus())
+        world.step()
+        (grant.terms.budget, grant.hourly, grant.through, grant.until) = (
+            Money(1), Money(3_600), world.now, world.now + .seconds(600)
+        )
+        if isMeasured { (grant.stoppedAt, grant.endReason) = (world.now, .exhausted) }
+        let step = LeaseStep(
+            world.lease, unreadableBecause: "slow", term: grant.term(at: world.now), at: world.now + .seconds(10))
+        #expect((step.lease.dueAt != nil) == isMeasured)
+    }
 }

@@ -251,6 +251,36 @@ struct SharedNodeTests {
         #expect(lab.hasPaid(minutes: 20), "\(lab.grant.json)")
     }
 
+    @Test("a node that loses its pods during a restart is still counted")
+    func vacatedDuringRestart() {
+        var lab = Granted()
+        lab.addNode(at: lab.start)
+        lab.run(on: "auto")
+        lab.pass(60)
+        lab.restart()
+        lab.pass(60, isRevoked: true)
+        #expect(lab.hasPaid(minutes: 61), "\(lab.grant.json)")
+    }
+
+    @Test("after a restart, the report still warns of a node that came for a deleted pod")
+    func bootDuringRestart() {
+        var lab = Granted()
+        lab.world.delete(pod: "train")
+        lab.pass(60)
+        lab.restart()
+        lab.pass(3_600, isRevoked: true)
+        #expect(lab.grant.report?.contains("still booting") == true)
+    }
+
+    @Test("a later grant does not pay for the node of an earlier Job with the same name")
+    func reusedName() {
+        var lab = Granted()
+        lab.addNode(at: lab.start)
+        lab.grant.from = lab.start + .seconds(30)
+        lab.pass(60, isRevoked: true)
+        #expect(lab.grant.assumed == .zero)
+    }
+
     @Test("each unused node belongs to one of the pods that waited", arguments: [1, 2])
     func foreignNode(count: Int) {
         var lab = Granted()

@@ -22,7 +22,7 @@ struct PodCosts: Sendable {
         /// The grace period of terminating pods.
         var stopsWithin: Int32?
         var part: Part = .gpus
-        /// The name of an empty node.
+        /// Only grants need it, and other runs are merged across nodes.
         var node: String?
         var isAssumed: Bool = false
         /// Which price to add, if an upper bound or nothing is charged.
@@ -103,7 +103,8 @@ private struct Meter {
         }
         let whole = PodCosts.Run(
             owner: lineage.top, labels: lineage.labels ?? pod.labels, from: max(bound, start), until: pod.until,
-            deadline: lineage.deadline, stopsWithin: includesPools ? pod.stopsWithin : nil)
+            deadline: lineage.deadline, stopsWithin: includesPools ? pod.stopsWithin : nil,
+            node: includesPools ? node : nil)
         var edges: [Timestamp] = []
         if periods.count > 1 || !lineage.payers.isEmpty || pod.lastSeen != nil {
             let times = periods.map(\.from) + (lineage.payers.flatMap { [$0.from, $0.endedAt] } + [pod.lastSeen])
@@ -143,7 +144,6 @@ private struct Meter {
             part.from = max(run.from, slice.from, existing.tenantsSince ?? run.from)
             part.until = [isLast ? nil : run.until, slice.until].compactMap(\.self).min()
             (part.part, part.deadline) = slice.isEmpty ? (.emptyNode, nil) : (.restOfNode, run.deadline)
-            if slice.isEmpty, includesPools { part.node = pod.node }
             // Until pods were watched, others may have shared the node.
             let watched: Timestamp = max(part.from, existing.podsWatchedSince ?? part.from)
             var unseen: PodCosts.Run = part

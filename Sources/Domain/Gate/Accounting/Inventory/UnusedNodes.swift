@@ -80,13 +80,14 @@ struct UnusedNodes: Sendable {
     }
 
     /// Including the deleted ones.
-    func nodes(launchedFor isOwn: (Waiter) -> Bool) -> [KnownNode] {
+    func nodes(launchedFor isOwn: (Waiter) -> Bool) -> [(node: KnownNode, cause: Waiter)] {
         let hasWaiters: Bool = waiters.contains(where: isOwn) || pending.values.contains(where: isOwn)
-        return (gone + (hasWaiters ? causes : [])).filter { isOwn($0.cause) }.map(\.node)
+        return (gone + (hasWaiters ? causes : [])).filter { isOwn($0.cause) }
     }
 
-    /// Whether a machine can be booting for a pod that no longer needs it.
-    func mayFollow(at now: Timestamp, for isOwn: (Waiter) -> Bool) -> Bool {
-        waiters.contains { now - ($0.until ?? now) < NodeTenants.launchTime && isOwn($0) }
+    /// Nil unless a machine can be booting for one of these pods.
+    func lastWait(until now: Timestamp, of isOwn: (Waiter) -> Bool) -> Timestamp? {
+        (waiters + pending.values).filter(isOwn).map { $0.until ?? now }.filter { now - $0 < NodeTenants.launchTime }
+            .max()
     }
 }

@@ -13,7 +13,8 @@ struct EmptyNodeBill: Sendable {
     private(set) var later: Money = .zero
     /// Those that outlast the period, including the ones that the meter of pods knows.
     private(set) var nodes: [EmptyNode] = []
-    private var mayGrow: Bool = false
+    private(set) var usedNodes: [String] = []
+    private(set) var waitedAt: Timestamp?
 
     init() {}
 
@@ -25,25 +26,44 @@ struct EmptyNodeBill: Sendable {
         isOwn: (UnusedNodes.Waiter) -> Bool
     ) {
         let existing: WorkloadInventory = context.commitments.existing
-        var counted: Set<String> = Set(measured.keys.compactMap(\.node))
-        // A node from before the watch can have had pods, so only one that is new to the grant can be its own.
-        for known in existing.unused.nodes(launchedFor: isOwn)
-        where existing.hasSeenStart(of: known) || known.node.createdAt.map({ $0 >= grant.through }) == true {
+        var counted: Set<String> = Set(measured.keys.filter { $0.part == .emptyNode }.compactMap(\.node))
+        for (known, pod) in existing.unused.nodes(launchedFor: isOwn) {
+            // A node from before the watch can have had pods, and a pod from before the grant has only the name of its workload.
+            guard existing.hasSeenStart(of: known) || known.node.createdAt.map({ $0 >= grant.through }) == true,
+                pod.until ?? context.now >= grant.from && known.node.createdAt ?? grant.from >= grant.from
+                    || grant.emptyNodes.contains(where: { $0.name == known.node.name })
+            else { continue }
             counted.insert(known.node.name)
             add(unused: known, to: grant, through: through, context)
         }
         for node in grant.emptyNodes where !counted.contains(node.name) {
             add(earlier: node, during: grant.through...through, existing)
         }
+        for name in grant.usedNodes { add(vacated: name, during: grant.through...through, context) }
         later = nodes.reduce(.zero) { $0 + $1.cost(from: through) }
         var left: [String: EmptyNode] = [:]
-        for (run, amount) in measured where run.from <= context.now {
+        for (run, amount) in measured where run.part == .emptyNode && run.from <= context.now {
             guard let name = run.node, let until = run.until, until > context.now else { continue }
             left[name] = EmptyNode(name, hourly: amount.hourly + (left[name]?.hourly ?? .zero), until: until)
         }
         nodes = Array((nodes + left.values).sorted { $0.name < $1.name }.prefix(Self.mostNodes))
-        let isAutoscaled: Bool = !existing.machines.nodePools.isEmpty || grant.overrun ?? .zero > .zero
-        mayGrow = isAutoscaled && existing.unused.mayFollow(at: context.now, for: isOwn)
+        let used: Set<String> = Set(measured.keys.filter { $0.until == nil }.compactMap(\.node))
+        usedNodes = Array(used.filter { existing.nodes[$0]?.emptyTime != nil }.sorted().prefix(Self.mostNodes))
+        guard !existing.machines.nodePools.isEmpty || grant.overrun ?? .zero > .zero else { return }
+        // A new controller cannot tell which node came for a pod that it has never seen.
+        let isUnresolved: Bool = grant.waitedAt.map { $0 < existing.podsWatchedSince ?? $0 } == true
+        waitedAt =
+            isUnresolved ? grant.waitedAt : existing.unused.lastWait(until: context.now, of: isOwn)?.withoutFraction
+    }
+
+    /// For a node that has lost its pods while no controller watched. The meter assumes that they ran until one did.
+    private mutating func add(vacated name: String, during period: ClosedRange<Timestamp>, _ context: GateContext) {
+        let existing: WorkloadInventory = context.commitments.existing
+        guard let known = existing.unused.present[name], let emptyTime = known.emptyTime,
+            let hourly = context.prices.hourly(ofWhole: known.node.machine), let start = existing.podsWatchedSince
+        else { return }
+        let node = EmptyNode(name, hourly: hourly, until: start + emptyTime)
+        add(earlier: node, during: min(start, period.upperBound)...period.upperBound, existing)
     }
 
     private mutating func add(
@@ -93,7 +113,7 @@ struct EmptyNodeBill: Sendable {
             unused.isEmpty
                 ? nil
                 : "check that the autoscaler removes the nodes that no pod has used, which cost \(hourly): \(names)",
-            mayGrow ? "its pods had waited for nodes, and one that is still booting is not included" : nil,
+            waitedAt.map { _ in "its pods had waited for nodes, and one that was still booting may not be included" },
         ]
         return remarks.compactMap(\.self)
     }

@@ -107,11 +107,17 @@ package struct GrantMeter: Sendable {
         let runs: [PodCosts.Run: WorkloadAmount] = costs?.runs.filter { owners.contains($0.key.owner) } ?? [:]
         // The lease of a deleted workload can be forgotten before its node has even started.
         let titles: Set<String> = Set(status.objects.values)
+        // Another grant can have a later workload of the same name.
+        let others: [WorkloadLease] = context.commitments.leases.filter {
+            $0.namespace == namespace && $0.endedAt == nil && $0.grant != nil && $0.grant != status.id
+        }
         bill = EmptyNodeBill(of: status, through: through, measured: runs, context) { pod in
             pod.namespace == namespace
+                && !others.contains { pod.chain.contains($0.id) && $0.from ?? context.now <= pod.until ?? context.now }
                 && pod.chain.contains { owners.contains($0) || titles.contains("\($0.kind.name)/\($0.name)") }
         }
         (status.assumed, status.emptyNodes) = (status.assumed + bill.due, bill.nodes)
+        (status.usedNodes, status.waitedAt) = (bill.usedNodes, bill.waitedAt)
     }
 
     private mutating func charge(_ cost: Money, to owner: WorkloadID, untilNow: Money) {
@@ -186,6 +192,7 @@ package struct GrantMeter: Sendable {
         (rest.through, rest.spent, rest.assumed, rest.costs) = (
             earlier.through, earlier.spent, earlier.assumed, earlier.costs
         )
+        if earlier.waitedAt != nil, rest.waitedAt != nil { rest.waitedAt = earlier.waitedAt }
         let isIdle: Bool = status.spent == earlier.spent && status.assumed == earlier.assumed && status.stoppedAt == nil
         return rest != earlier || status.through - earlier.through >= (isIdle ? Self.idleInterval : Self.interval)
     }
@@ -210,9 +217,11 @@ extension GrantStatus {
             // Only a measurement ends the workloads, so the estimate always lies ahead.
             let end: Timestamp = max(through + .seconds(seconds), now + .seconds(1))
             if end < until {
-                return LeaseStep.Term(
+                var term = LeaseStep.Term(
                     until: end, noticeAt: end + (.zero - notice), shortestNotice: .zero,
                     cause: "at the present rate, the money of its grant runs out")
+                term.isEstimate = true
+                return term
             }
         }
         // The agent has known this end since the approval, so a late notice does not move it.

@@ -24,6 +24,8 @@ package struct LeaseStep: Sendable {
         package var shortestNotice: Duration
         /// `its lease ends`.
         package var cause: String
+        /// An estimate gives notice, but ends nothing, even if its time has passed while the workload was read.
+        var isEstimate: Bool = false
 
         package init(until: Timestamp, noticeAt: Timestamp, shortestNotice: Duration, cause: String) {
             (self.until, self.noticeAt, self.shortestNotice, self.cause) = (until, noticeAt, shortestNotice, cause)
@@ -198,7 +200,7 @@ package struct LeaseStep: Sendable {
             return false
         }
         let end: Timestamp = needsNotice ? term.end(announcedAt: lease.noticeAt ?? now) : term.until
-        if end > now {
+        if end > now || term.isEstimate {
             if lease.dueAt != nil { lease.withdrawEnd() }
             guard needsNotice, lease.noticeAt == nil else { return false }
             lease.noticeAt = now
