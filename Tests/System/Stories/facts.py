@@ -85,6 +85,7 @@ class FactsStory(GrantStory):
         same_amount("the grant's spend", why=why["spent"], console=re.search(r"([\d.]+) of 100.00 USD spent", page)[1])
         heading = self.interlock("why", "grant", check=False).splitlines()[0].split()[-1]
         states = [listed["state"], why["state"], heading, re.search(r'class="badge[^>]*>([^<]*)', page)[1]]
+        states += re.findall(r"Approved .* grant +(\w+)", self.interlock("history", check=False)) or [None]
         require(set(states) == {state}, f"expected the state {state} everywhere: {states}")
 
 

@@ -248,6 +248,24 @@ class GrantStory(EndStory):
         until("the new Job waits", lambda: self.status(self.grant)["grant"].get("queued") == self.pods() == 1)
         self.note = "the new Job waited for the pod of the old one"
 
+    def replay(self):
+        """The team's other GPU fits into the month, and those of the grant would not without their end."""
+        limit = {"match": {"namespaces": [self.name]}, "budget": {"currency": "USD", "maxMonthly": "6000"}}
+        self.create(make("GuardPolicy", f"{self.name}-money", spec=limit))
+        small = self.named("Job", "small")
+        small["spec"]["activeDeadlineSeconds"] = 72000
+        self.write(lambda: self.agent.create(small))
+
+        def has_draft():
+            return "Saves 1 approval" in self.interlock("policy", "suggest", user="admin", check=False)
+
+        until("the Job has a draft", has_draft, every=5)
+        self.begin(gpus=4)
+        job = self.passes(self.named("Job", "train", gpus=4))
+        until("the grant's Job runs", lambda: self.status(job).get("ready"))
+        until("the draft is still there", has_draft, every=5)
+        self.note = "the replay knew the end of the grant"
+
     def extension(self):
         self.begin(gpus=1)
         job = self.passes(self.named("Job", "train"))

@@ -62,7 +62,7 @@ package struct AgentWorkReport {
         if item.isPart {
             return "other agents keep what they added; ending the rest \(item.lease.ending.words())"
         }
-        guard item.isLeased else { return "it has no end; ending it \(item.lease.ending.words())" }
+        guard item.isLeased else { return "it has no lease; ending it \(item.lease.ending.words())" }
         return item.lease.message ?? item.lease.summary
             + (item.lease.ending.isCreated == true ? "" : ", or when the halt ends if that is later")
     }

@@ -64,7 +64,7 @@ package struct HistoryReport {
         for entry in entries {
             var cells = [entry.at.map(Self.text) ?? "unknown", entry.action.rawValue, Self.user(of: entry)]
             if showsNamespaces { cells.append(entry.key.namespace) }
-            cells += [entry.name, entry.outcome]
+            cells += [entry.name, entry.outcome == "Admitted" ? entry.outcome : entry.grant?.state ?? entry.outcome]
             if isWide {
                 cells += [entry.requester ?? "-", entry.method?.rawValue ?? "-", DigestText.short(entry.digest)]
                 cells += [entry.change ?? "-", entry.justification]

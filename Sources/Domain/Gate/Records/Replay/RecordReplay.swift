@@ -92,8 +92,11 @@ package struct RecordReplay: Sendable {
         var commitments: Commitments = today.commitments
         commitments.operations = []
         commitments.increases = []
-        commitments.workloads = []
-        commitments.leases = []
+        // Without their ends, today's leased pods would count until the end of the month.
+        commitments.leases.removeAll { $0.endedAt != nil }
+        commitments.workloads.removeAll { [leases = commitments.leases] entry in
+            !leases.contains { $0.namespace == entry.namespace && $0.id == entry.id }
+        }
         return entries.enumerated().map { index, entry in
             if index.isMultiple(of: 50) { progress(index, entries.count) }
             var change: ReplayedChange = entry.change
@@ -170,9 +173,12 @@ extension PlanStatus {
 }
 
 extension Commitments {
-    /// With the pools of a request as they were before it.
+    /// With the pools of a request as they were before it, and without what its workloads have got since.
     fileprivate func before(_ request: ChangeRequest) -> Commitments {
         var commitments: Commitments = self
+        let targets: [WorkloadID] = request.changes.map { WorkloadID($0.kind, $0.target) }
+        commitments.leases.removeAll { $0.namespace == request.namespace && targets.contains($0.id) }
+        commitments.workloads.removeAll { $0.namespace == request.namespace && targets.contains($0.id) }
         for change in request.changes where change.kind == .gpuNodePool {
             guard case .pool(let before, _) = DecodedChange(change).content else { continue }
             let key = ObjectKey(namespace: request.namespace, name: change.target)
