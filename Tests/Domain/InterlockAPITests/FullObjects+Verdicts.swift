@@ -18,7 +18,7 @@ extension FullObjects {
              uidDigest: d, summary: s, operation: Scale, allowedBy: policy p, unconfirmed: true, sealed: s, contentDigest: d, omission: why,
              fields: [{path: /spec/replicas, from: 1, to: 2, position: 1, hidden: true}],
              observation: {result: Regressed, message: m, policies: [p], aspects: [Program], selector: {app: web}, measured: true,
-               workloads: [{kind: Deployment.apps, name: web, ready: 2, failing: 1, rolledOut: true, startSeconds: 3, readAt: "2026-11-21T10:08:59Z", template: d}]}}
+               workloads: [{kind: Deployment.apps, name: web, ready: 2, failing: 1, rolledOut: true, startSeconds: 3, startedAt: "2026-11-21T10:08:59Z", readAt: "2026-11-21T10:08:59Z", template: d}]}}
           groups:
           - id: i
             source: Task

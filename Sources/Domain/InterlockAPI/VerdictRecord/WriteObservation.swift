@@ -59,6 +59,7 @@ package struct ObservedWorkload: SchemaObject {
     package var failing: Int = 0
     package var isRolledOut: Bool?
     package var startSeconds: Int?
+    package var startedAt: Timestamp?
     package var readAt: Timestamp?
     package var template: String = ""
 
@@ -71,6 +72,7 @@ package struct ObservedWorkload: SchemaObject {
         .required("failing", \.failing, "Pods that were missing, not ready or restarting."),
         .optional("rolledOut", \.isRolledOut, "Whether all its pods were ready with the previous template."),
         .optional("startSeconds", \.startSeconds, "How long its pods had taken to become ready."),
+        .optional("startedAt", \.startedAt, "When the latest of its ready pods had started."),
         .optional("readAt", \.readAt, "For a ConfigMap: when a pod that is ready started with the written values."),
         .required("template", \.template, "Digest of the pod spec after the write."),
     ]

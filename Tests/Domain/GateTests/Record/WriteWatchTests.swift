@@ -690,4 +690,47 @@ struct WriteWatchTests {
         shop.pass(120)
         #expect(shop.reports.isEmpty != isReported)
     }
+
+    @Test("the command of a report keeps a repair, whatever it changed", arguments: ["ConfigMap", "label", "slow"])
+    func keptRepair(kind: String) {
+        var shop = Shop()
+        if kind != "label" { shop.pods = [Self.pod(created: -300), Self.pod(created: -300)] }
+        let before = shop.web
+        if kind == "ConfigMap" {
+            shop.editSettings()
+            shop.settings = ["metadata": ["managedFields": [["time": Self.time(0)]]]]
+        } else {
+            shop.metadata["labels"]?["version"] = "2"
+            shop.write(from: before, to: shop.web)
+        }
+        (shop.pods, shop.updated) = (
+            Array(repeating: Self.pod(created: kind == "ConfigMap" ? -300 : 0, ready: 5), count: 2), 2
+        )
+        shop.pass(20)
+        shop.write(["args": ["--bad"]])
+        shop.pods = [Self.pod(created: 20, Self.crashed(at: kind == "slow" ? 50 : 21))]
+        shop.pass(90)
+        #expect(shop.reports.map(\.regression.writes) == [["w2"]] && shop.reports.first?.regression.isDoubtful == nil)
+    }
+
+    @Test("a person's ConfigMap with which pods were ready excuses no outage")
+    func provenConfigMap() {
+        var shop = Shop()
+        shop.settings = ["metadata": ["managedFields": [["time": Self.time(-100)]]]]
+        shop.pods[1] = Self.pod(created: -90, ready: -85)
+        shop.write(["args": ["--bad"]])
+        shop.pods = [Self.pod(Self.crashed(at: 1))]
+        shop.pass(60)
+        #expect(shop.reports.map(\.regression.isDoubtful) == [nil])
+    }
+
+    @Test("nobody knows how long a server takes to pass its first probe", arguments: [true, false])
+    func firstProbe(isFirst: Bool) {
+        var shop = Shop()
+        if !isFirst { shop.container["readinessProbe"] = ["httpGet": ["port": 80]] }
+        shop.write(Self.probe)
+        shop.pods.append(Self.pod())
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.isDoubtful) == [isFirst ? true : nil])
+    }
 }

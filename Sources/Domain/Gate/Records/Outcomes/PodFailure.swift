@@ -43,7 +43,7 @@ enum PodFailure: Sendable, Hashable {
         case .crash(let cause): "restarted (\(cause))"
         case .lostReadiness: "stopped being ready"
         case .neverReady: "did not become ready"
-        case .slowStart: "did not become ready in twice the usual time"
+        case .slowStart: "did not become ready in the expected time"
         case .unschedulable: "cannot be scheduled"
         }
     }
@@ -133,8 +133,9 @@ enum PodFailure: Sendable, Hashable {
         let isUsualKnown: Bool = background.usualStart != nil && !background.aspects.contains(.newProbe)
         let isOnlyProbe: Bool = background.changesProbe && !background.aspects.contains(.program)
         guard time >= usual else { return nil }
-        if time >= longestStart || (isOnlyProbe && (isUsualKnown || !mayLoadModel)) { return .neverReady }
+        if time >= longestStart || (isOnlyProbe && isUsualKnown) { return .neverReady }
         let isOnlyConfiguration: Bool = background.hasNewConfiguration && !background.aspects.contains(.program)
-        return isUsualKnown && !mayLoadModel && (background.isDown || isOnlyConfiguration) ? .slowStart : nil
+        let isSuspect: Bool = isOnlyProbe || (isUsualKnown && (background.isDown || isOnlyConfiguration))
+        return isSuspect && !mayLoadModel ? .slowStart : nil
     }
 }

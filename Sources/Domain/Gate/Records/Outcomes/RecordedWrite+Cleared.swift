@@ -7,7 +7,7 @@ extension [RecordedWrite] {
     /// The IDs of those whose pods were ready at a later write, and had run for longer than the present failure takes.
     ///
     /// - Parameter pods: of the workload.
-    func cleared(for title: String, seeing pods: [PodView] = []) -> Set<String> {
+    func cleared(for title: String, seeing pods: [PodView] = [], services: [ServiceReading] = []) -> Set<String> {
         let witnesses: [RecordedWrite] = filter { write in
             write.baseline(of: title).map { $0.failing == 0 && $0.isRolledOut == true } == true
         }
@@ -15,11 +15,14 @@ extension [RecordedWrite] {
         let proof: Duration = pods.compactMap(timeToFailure).max().map { $0 + .seconds(5) } ?? .zero
         let lastChange: Timestamp? = last { $0.changesWhatPodsRun && $0.at <= latest.at }?.at
         let cleared: [RecordedWrite] = filter { write in
-            guard write.kind != .service,
-                let start = write.kind == .configMap ? write.baseline(of: title)?.readAt : write.at
-            else { return false }
+            guard write.kind != .service, let before = write.baseline(of: title) else { return false }
             // Without another change, a failure needs time to show. So does a Service that has lost its pods.
-            let isFollowed: Bool = lastChange.map { $0 > start } == true && !ServiceReading.canBeAffected(by: write)
+            let isFollowed: Bool =
+                lastChange.map { $0 > before.readAt ?? write.at } == true
+                && !services.contains { $0.isAffected(by: write) }
+            // The state before a repair is known to be broken, so a rollback to it cannot help.
+            if isFollowed, before.ready == 0 || (before.failing > 0 && write.kind != .configMap) { return true }
+            guard let start = write.kind == .configMap ? before.readAt : write.at else { return false }
             return latest.at - start >= (isFollowed ? proof : Swift.max(proof, WriteWatch.clearingTime))
         }
         return Set(cleared.map(\.id))

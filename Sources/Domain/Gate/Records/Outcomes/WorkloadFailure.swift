@@ -18,10 +18,12 @@ struct WorkloadFailure {
 
     /// - Parameters:
     ///   - writes: the open writes that can affect the workload and are not known to work, the oldest first.
+    ///   - all: the same with those that worked.
     ///   - wasFailing: whether the previous reading showed a failure.
     ///   - rolledOutAt: when all pods were last seen ready with the template of the writes.
     init?(
-        of workload: WorkloadReading, after writes: [RecordedWrite], services: [ServiceReading], wasFailing: Bool,
+        of workload: WorkloadReading, after writes: [RecordedWrite], among all: [RecordedWrite],
+        services: [ServiceReading], wasFailing: Bool,
         rolledOutAt: Timestamp?, at now: Timestamp
     ) {
         let baselines: [ObservedWorkload] = writes.compactMap { $0.baseline(of: workload.title) }
@@ -59,11 +61,11 @@ struct WorkloadFailure {
             before.failing <= recovered || (hasLostPods && (failures.count > before.failing || hasStoppedLastPods))
         let own: [RecordedWrite] = writes.filter { $0.kind != .configMap && $0.kind != .service }
         let left: String = writes.last?.baseline(of: workload.title)?.template ?? ""
-        if isWorse, let failure = failures.first {
+        if isWorse, let failure = failures.first(where: { $0 != .slowStart }) ?? failures.first {
             self.writes = failure.dependsOnConfiguration ? writes : own
             let count: String = NumberText.count(failures.count { $0 == failure }, "pod")
             text = "\(count) of \(workload.title) \(failure.text), with \(workload.readiness)"
-            if failure.dependsOnConfiguration { doubt = otherChange(since: since, toTemplate: left) }
+            if failure.dependsOnConfiguration { doubt = otherChange(than: all, since: since, toTemplate: left) }
             if failure == .slowStart { doubt = doubt ?? "it may still be starting, which a startup probe would show" }
             // The template has worked, so something that only new pods read has probably changed.
             if let rolledOutAt, !writes.contains(where: { $0.kind == .configMap }),
@@ -131,19 +133,21 @@ struct WorkloadFailure {
     }
 
     /// - Parameter left: the pod template as the latest write left it.
-    private func otherChange(since: Timestamp, toTemplate left: String) -> String? {
+    private func otherChange(than all: [RecordedWrite], since: Timestamp, toTemplate left: String) -> String? {
         // After a write to a ConfigMap, a restart by someone else only puts that write into effect.
         if workload.template != left, !writes.contains(where: { $0.kind == .configMap }) {
             return "someone else has restarted its pods since"
         }
         let others: [(key: String, value: Timestamp)] = workload.configMapChanges.filter { name, time in
             // The API server's time is in whole seconds, and later than the arrival of the write.
-            let isOwn: Bool = writes.contains {
+            let isOwn: Bool = all.contains {
                 $0.kind == .configMap && $0.name == name && time >= $0.at + .seconds(-2) && time <= $0.at + .seconds(4)
             }
             // An older change matters only if no write explains the failure, or if no pod has become ready with it.
             let isExplained: Bool =
-                writes.contains(where: \.changesWhatPodsRun) && workload.firstReadyStart(after: time) != nil
+                writes.contains(where: \.changesWhatPodsRun)
+                && (workload.firstReadyStart(after: time) != nil
+                    || all.contains { $0.baseline(of: workload.title)?.startedAt.map { $0 >= time } == true })
             return !isOwn && (time > since || (!isExplained && since - time <= Self.recentChange))
         }.sorted { $0.key < $1.key }
         return others.first.map { "its ConfigMap \($0.key) was also changed, at \($0.value)" }

@@ -211,6 +211,7 @@ package struct WorkloadReading: Sendable {
         }
         workload.failing = max(workload.failing, failing)
         workload.startSeconds = older.shortestStart ?? workload.startSeconds
+        workload.startedAt = older.filter(\.isReady).compactMap(\.runningSince).max()
         // The deletion of a pod does not show its workload.
         if workload.template.isEmpty { workload.template = template }
         return workload

@@ -111,7 +111,7 @@ package struct WriteWatch: Sendable {
         for title in titles {
             if let reading = readings[title] { noteReaders(in: reading) }
             let all: [RecordedWrite] = writes.filter { $0.observes(title) }
-            let innocent: Set<String> = all.cleared(for: title, seeing: readings[title]?.pods ?? [])
+            let innocent: Set<String> = all.cleared(for: title, seeing: readings[title]?.pods ?? [], services: services)
             for write in all where innocent.contains(write.id) && now >= write.at + WriteObservation.time {
                 release(title, from: write, as: .noRegression, Self.clearance)
             }
@@ -129,9 +129,13 @@ package struct WriteWatch: Sendable {
                 continue
             }
             foreignSince[title] = nil
-            if reading.isRolledOut, failingSince[title] == nil { rolledOutAt[title] = now }
+            // The reading can be from a moment before the write was stored.
+            let isCurrent: Bool =
+                reading.template == own.last?.baseline(of: title)?.template
+                || now - (own.last?.at ?? now) >= Self.confirmation
+            if reading.isRolledOut, isCurrent, failingSince[title] == nil { rolledOutAt[title] = now }
             let failure = WorkloadFailure(
-                of: reading, after: own, services: services, wasFailing: failingSince[title] != nil,
+                of: reading, after: own, among: all, services: services, wasFailing: failingSince[title] != nil,
                 rolledOutAt: rolledOutAt[title], at: now)
             failingSince[title] = failure.map { _ in failingSince[title] ?? now }
             if let failure { failures.append(failure) }
