@@ -204,9 +204,14 @@ package struct WorkloadReading: Sendable {
         }
         var workload: ObservedWorkload = known ?? baseline
         if known == nil {
+            // A mounted ConfigMap can have repaired them by now.
+            let repaired: Int = older.count {
+                $0.timeToReady ?? .zero >= .seconds(10) && $0.readinessChangedAt ?? start >= start
+            }
             // A restart can have replaced the older pods by now.
-            workload.ready = older.isEmpty ? (wasAvailable(at: start) ? desired : ready) : older.count - failing
-            workload.failing = cannotCreatePods ? unready : 0
+            workload.ready =
+                older.isEmpty ? (wasAvailable(at: start) ? desired : ready) : max(0, older.count - failing - repaired)
+            workload.failing = cannotCreatePods ? unready : repaired
             if older.count < pods.count { workload.isRolledOut = nil }
         }
         workload.failing = max(workload.failing, failing)
