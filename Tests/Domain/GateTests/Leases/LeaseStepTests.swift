@@ -338,4 +338,18 @@ struct LeaseStepTests {
             world.lease, unreadableBecause: "slow", term: grant.term(at: world.now), at: world.now + .seconds(10))
         #expect((step.lease.dueAt != nil) == isMeasured)
     }
+
+    @Test("a finished PyTorchJob keeps its room only while a worker runs", arguments: [false, true])
+    func finishedTraining(hasWorker: Bool) {
+        var (world, pods, size) = (LeaseWorld(.job), PodWorld(), LeasedSize())
+        size.gpus = 2
+        (world.lease.kind, world.lease.grant, world.lease.size) = (
+            TargetKind(group: "kubeflow.org", name: "PyTorchJob"), "g", size
+        )
+        world.live["status"] = ["conditions": [["type": "Succeeded", "status": "True"]]]
+        if hasWorker { pods.run("worker", PodWorld.pod(gpus: 1), on: "big", owner: world.lease.id) }
+        var reading = LeaseReading(live: world.live)
+        reading.costs = LeaseCosts(of: [world.lease], in: "shop", Snapshot(pods.context))
+        #expect(LeaseStep(world.lease, reading, term: nil, at: world.now).lease.size?.gpus == (hasWorker ? 2 : 0))
+    }
 }
