@@ -92,6 +92,7 @@ package struct RecordReplay: Sendable {
         var commitments: Commitments = today.commitments
         commitments.operations = []
         commitments.increases = []
+        commitments.grantPeriods = []
         // Without their ends, today's leased pods would count until the end of the month.
         commitments.leases.removeAll { $0.endedAt != nil }
         commitments.workloads.removeAll { [leases = commitments.leases] entry in
