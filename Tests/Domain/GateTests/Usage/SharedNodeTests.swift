@@ -132,7 +132,9 @@ struct SharedNodeTests {
         }
         world.workloads.set(nil, named: "auto", at: world.now)
         pass(minutes: 3)
-        #expect(grant.assumed.text == ([.usedByAnother, .otherFleet, .foreignJob].contains(launch) ? "0.00" : "4.00"))
+        let expected = Money([.usedByAnother, .otherFleet, .foreignJob].contains(launch) ? 0 : 4)
+        // A restart rounds two parts to millionths.
+        #expect(abs((grant.assumed - expected).millionths) <= (launch == .restart ? 1 : 0))
         #expect(grant.spent == .zero)
     }
 

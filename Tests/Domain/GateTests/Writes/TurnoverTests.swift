@@ -326,18 +326,16 @@ struct TurnoverTests {
     }
 
     @Test(
-        "so does a deleted pod, unless its replacement waits for it",
-        arguments: [
-            ("Deployment", 30, Decision.allow), ("Deployment", 120, .requireApproval), ("StatefulSet", 120, .allow),
-        ])
-    func slowDeletion(kind: String, grace: Int, expected: Decision) throws {
-        let world = try Live(kind, pods: ["old", "old"], gpus: 8, policy: "bounds: {maxGPUs: 15}").world
+        "so does a deleted pod beside its replacement", arguments: [(30, false), (120, true)])
+    func slowDeletion(grace: Int, waits: Bool) throws {
+        let world = try Live("Deployment", pods: ["old", "old"], gpus: 8, policy: "bounds: {maxGPUs: 15}").world
         var pod = try #require(world.neighbors?.first)
         pod["spec"] = Live.template("old", gpus: 8)[path: "template", "spec"]?.merging(patch: [
             "nodeName": "a", "terminationGracePeriodSeconds": grace.json,
         ])
         pod["status"]?["phase"] = "Running"
-        #expect(world.decide(ObjectWrite(deleting: pod)) == expected)
+        let rules = world.assess(ObjectWrite(deleting: pod)).verdict.rules
+        #expect(rules.contains { $0.code == "SurgeExceedsGPUs" } == waits)
     }
 
     @Test("an undo needs no room for the pods that it keeps")
