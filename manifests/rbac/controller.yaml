@@ -111,6 +111,10 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# A LimitRange can give GPUs to containers that ask for none.
+- apiGroups: [""]
+  resources: [limitranges]
+  verbs: [list]
 # To see whether the labels of a changed workload decide which traffic its pods get.
 - apiGroups: [""]
   resources: [services]

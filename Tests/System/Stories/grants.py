@@ -248,6 +248,17 @@ class GrantStory(EndStory):
         until("the new Job waits", lambda: self.status(self.grant)["grant"].get("queued") == self.pods() == 1)
         self.note = "the new Job waited for the pod of the old one"
 
+    def default_gpus(self):
+        """Kubernetes makes the maximum of a LimitRange its default."""
+        limits = [{"type": "Container", "max": {"nvidia.com/gpu": "2"}}]
+        self.admin.create(make("LimitRange", "most", self.name, spec={"limits": limits}))
+        self.refused(lambda: self.agent.create(self.named("Deployment", "endless", gpus=0)), "requires approval")
+        self.begin(gpus=3)
+        self.passes(self.named("Job", "explicit"))
+        self.refused(lambda: self.agent.create(self.named("Job", "wide", gpus=0, size=2)), "would have 5 GPUs")
+        self.passes(self.named("Deployment", "server", gpus=0))
+        self.revoke(size=2)
+
     def replay(self):
         """The team's other GPU fits into the month, and those of the grant would not without their end."""
         limit = {"match": {"namespaces": [self.name]}, "budget": {"currency": "USD", "maxMonthly": "6000"}}

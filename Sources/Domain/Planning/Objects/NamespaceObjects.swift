@@ -37,6 +37,9 @@ package struct NamespaceObjects: Sendable {
             let target = ChangeTarget(apiVersion: kind.apiVersion, kind: kind.kind, name: claim.name)
             change.claims[claim.title] = object(target).map(claim.requests(in:))
         }
+        if change.mayGetDefaults(kinds) {
+            change.state.defaultDevices = DefaultDevices(of: all(of: DefaultDevices.source))
+        }
         return scaled(change, kinds)
     }
 
@@ -76,5 +79,10 @@ extension TargetChange {
 
     package func mayHaveAutoscaler(_ kinds: WorkloadKinds) -> Bool {
         kinds.mayRunPods(kind) && kinds[kind]?.hasReplicas == true
+    }
+
+    /// Whether a LimitRange can still add to its pods.
+    package func mayGetDefaults(_ kinds: WorkloadKinds) -> Bool {
+        kinds.mayRunPods(kind) && !kinds.autoscalerKinds.contains(kind) && (kind != .pod || before == nil)
     }
 }

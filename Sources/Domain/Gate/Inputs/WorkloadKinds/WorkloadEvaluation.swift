@@ -83,7 +83,7 @@ struct WorkloadEvaluation {
         return least...max(least, most)
     }
 
-    mutating func podSets(withAllRequests: Bool = false) throws(Failure) -> [PodSet] {
+    mutating func podSets(withAllRequests: Bool = false, defaults: DefaultDevices? = nil) throws(Failure) -> [PodSet] {
         var sets: [PodSet] = []
         for programs in kind.podSets {
             for item in try list(programs.forEach, "forEach", orElse: [.null]) {
@@ -91,13 +91,15 @@ struct WorkloadEvaluation {
                     throw Failure(message: "it has more than \(Self.mostSets) pod sets")
                 }
                 activation["item"] = Value(item)
-                sets.append(try podSet(programs, withAllRequests: withAllRequests))
+                sets.append(try podSet(programs, withAllRequests: withAllRequests, defaults: defaults))
             }
         }
         return sets
     }
 
-    private mutating func podSet(_ programs: CompiledWorkloadKind.PodSetPrograms, withAllRequests: Bool) throws(Failure)
+    private mutating func podSet(
+        _ programs: CompiledWorkloadKind.PodSetPrograms, withAllRequests: Bool, defaults: DefaultDevices?
+    ) throws(Failure)
         -> PodSet
     {
         let pod = try value(of: programs.pod, "pod").json
@@ -105,7 +107,7 @@ struct WorkloadEvaluation {
         guard parts.allSatisfy({ $0.objectValue != nil }) else { throw Self.mistyped("pod", "PodSpec") }
         let merged = parts.reduce(JSONValue.object([:])) { $0.applying($1) }
         var set = PodSet(
-            count: try count(programs.maxCount, "maxCount") ?? 1, pod: merged,
+            count: try count(programs.maxCount, "maxCount") ?? 1, pod: defaults?.added(to: merged) ?? merged,
             annotations: fractions.annotations(of: parts), withAllRequests: withAllRequests)
         set.minCount = try count(programs.minCount, "minCount") ?? set.count
         set.count = max(set.count, set.minCount)

@@ -81,7 +81,9 @@ extension WorkloadKinds {
             shape.queue = queue
             shape.isWaiting = isSuspended && queue != nil
             guard shape.unknown == nil else { return shape }
-            shape.podSets = try evaluation.podSets(withAllRequests: withAllRequests).map {
+            shape.podSets = try evaluation.podSets(
+                withAllRequests: withAllRequests, defaults: change.state.defaultDevices
+            ).map {
                 $0.with(claims: change.claims)
             }
             for index in shape.podSets.indices

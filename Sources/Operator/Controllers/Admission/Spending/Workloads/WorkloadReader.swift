@@ -18,12 +18,15 @@ package struct WorkloadReader: Sendable {
     private let client: ReadingClient
     private let namespace: String
     private var memory: Memory?
+    /// LimitRanges are remembered only within one minute. Nil in a client, which does without those that its user may not list.
+    private var minute: Int64?
     let kinds: WorkloadKinds
     /// The kinds of autoscalers that it lists besides HorizontalPodAutoscalers.
     private let otherScalers: [TargetKind]
 
     init(_ context: ControllerContext, in namespace: String, remembering memory: Memory? = nil) {
         (client, self.namespace, self.memory) = (context.client, namespace, memory)
+        minute = context.now().microseconds / 60_000_000
         let policies = context.cluster.policySetNow
         kinds = policies.workloadKinds
         // Each kind costs two requests, so it is listed only where a policy uses it. An active ScaledObject has a
@@ -77,6 +80,9 @@ package struct WorkloadReader: Sendable {
         for claim in kinds.claims(of: change) {
             change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
+        if change.mayGetDefaults(kinds) {
+            change.state.defaultDevices = DefaultDevices(of: try await limitRanges(for: change))
+        }
         if let queue = change.queue, kinds.shapes(of: change).after?.mayCost == true {
             let found: [JSONValue]? = try await remembered("LocalQueue/\(queue)") {
                 // Stopping must not wait for a queue.
@@ -89,6 +95,20 @@ package struct WorkloadReader: Sendable {
             change.state.flavors = isUnknown ? [["tolerations": [["operator": "Exists"]]]] : found ?? []
         }
         return change
+    }
+
+    private func limitRanges(for change: TargetChange) async throws -> [JSONValue] {
+        let read: @Sendable () async throws -> [JSONValue]? = {
+            try await remembered("LimitRange/\(minute ?? 0)") {
+                .array(try await list(DefaultDevices.source.inVersion1))
+            }?.arrayValue
+        }
+        // Stopping must not wait for them. They would only show that it saves more.
+        if change.onlyRemovesReplicas || change.onlySuspends {
+            return await Waiting.atMost(.seconds(3)) { (try? await read()) ?? [] } ?? []
+        }
+        let addsNothing: Bool = change.before == change.after && change.through == nil
+        return (minute == nil || addsNothing ? try await unlessForbidden(read) : try await read()) ?? []
     }
 
     /// The specs of the ResourceFlavors for accelerators; empty without Kueue, or without that LocalQueue.
@@ -184,6 +204,9 @@ package struct WorkloadReader: Sendable {
         }
         var reader = self
         reader.memory = Memory()
+        if let change = planned.first(where: { $0.mayGetDefaults(kinds) }) {
+            objects += try await reader.limitRanges(for: change)
+        }
         for change in planned {
             let change = try await reader.withDependencies(change)
             objects += change.state.references.values.filter { !$0.isNull }
