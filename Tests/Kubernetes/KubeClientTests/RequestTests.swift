@@ -155,7 +155,7 @@ struct RequestTests {
 
     @Test(
         "a name that could lead to another path is rejected before anything is sent",
-        arguments: ["../x", "a/b", "", ".", "..", "a%2fb", "a\nb", String(repeating: "x", count: 5_000)],
+        arguments: ["../x", "a/b", "", ".", "..", "a%2fb", "a\nb", String(repeating: "x", count: 300)],
         [
             Refusal("get") { _ = try await $0.get(.configMap, namespace: "n", name: $1) },
             Refusal("update") { _ = try await $0.update(.configMap, namespace: "n", name: $1, object: [:]) },

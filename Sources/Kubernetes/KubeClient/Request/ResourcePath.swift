@@ -31,7 +31,9 @@ struct ResourcePath: Sendable, Hashable {
         try Self.check(kind.plural, "the plural name of \(kind.kind)")
         segments.append(kind.plural)
         if let name {
-            try Self.check(name, "an object's name")
+            // Kubernetes has no limit for the names of roles, bindings and disruption budgets.
+            let isUnlimited: Bool = ["rbac.authorization.k8s.io", "policy"].contains(kind.group)
+            try Self.check(name, "an object's name", limit: isUnlimited ? 4_096 : 253)
             segments.append(name)
         }
         if let subresource {
@@ -56,10 +58,9 @@ struct ResourcePath: Sendable, Hashable {
     }
 
     /// The API server's own check of path segments, and no control characters.
-    private static func check(_ segment: String, _ what: String) throws(InvalidPath) {
-        // The names of roles can be longer than the usual 253 bytes.
-        guard !segment.isEmpty, segment.utf8.count <= 4_096 else {
-            throw InvalidPath(message: "\(what) has 1 to 4096 bytes, not \(segment.utf8.count)")
+    private static func check(_ segment: String, _ what: String, limit: Int = 253) throws(InvalidPath) {
+        guard !segment.isEmpty, segment.utf8.count <= limit else {
+            throw InvalidPath(message: "\(what) has 1 to \(limit) bytes, not \(segment.utf8.count)")
         }
         guard segment != ".", segment != "..",
             segment.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7f && $0 != UInt8(ascii: "/") && $0 != UInt8(ascii: "%") })
