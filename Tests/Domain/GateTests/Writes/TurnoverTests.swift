@@ -387,6 +387,7 @@ struct TurnoverTests {
         var removal = world.request(ObjectWrite(from: secret, to: plain))
         removal.changes[0].state.restoresRevision = isUndo
         world.record(removal)
+        #expect(world.decide(ObjectWrite(deleting: plain)) == .requireApproval)
         #expect(world.decide(ObjectWrite(from: plain, to: secret)) == (isUndo ? .requireApproval : .allow))
     }
 }

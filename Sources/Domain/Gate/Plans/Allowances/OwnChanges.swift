@@ -99,8 +99,10 @@ struct OwnChanges {
         // An object has no UID yet when its task is admitted.
         guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
         // To revert an undo would repeat the change, perhaps one that was approved only once.
-        let fields: [FieldDifference] = change.state.restoresRevision ? [] : decoded.differences
-        let inverse: String = key(of: fields.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
+        let inverse: String =
+            change.state.restoresRevision
+            ? "changed back"
+            : key(of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
         guard mayMeetBreaker else { return step(inverse) }
         // Otherwise the agent could go back to what has opened its circuit breaker.
         return isReturn ? nil : step("\(inverse) \(state(change.before)) \(state(change.after))")
