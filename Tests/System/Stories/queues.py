@@ -18,6 +18,15 @@ class KueueStandIn:
     def add_default_queue(self, namespace):
         self.namespaces.add(namespace)
 
+    def create(self, workload):
+        """A terminating namespace keeps its Jobs until its pods are gone, and must not hold up the others."""
+        try:
+            self.client.create(workload)
+        except Refusal as refusal:
+            if "being terminated" not in str(refusal):
+                raise
+            self.namespaces.discard(workload["metadata"]["namespace"])
+
     def step(self):
         workloads = {item["metadata"]["ownerReferences"][0]["uid"]: item for item in self.workloads.all()}
         for job in self.jobs.all():
@@ -27,7 +36,7 @@ class KueueStandIn:
             if uid not in workloads:
                 owner = {"apiVersion": "batch/v1", "kind": "Job", "name": name, "uid": uid, "controller": True}
                 spec = {"active": True, "podSets": [{"name": "main", "count": 1, "template": job["spec"]["template"]}]}
-                self.client.create(make("Workload", f"job-{uid}", namespace, {"ownerReferences": [owner]}, spec=spec))
+                self.create(make("Workload", f"job-{uid}", namespace, {"ownerReferences": [owner]}, spec=spec))
             elif job["spec"]["suspend"] == workloads[uid]["spec"]["active"]:
                 self.client.patch(job, {"spec": {"suspend": not job["spec"]["suspend"]}})
 
