@@ -390,4 +390,26 @@ struct TurnoverTests {
         #expect(world.decide(ObjectWrite(deleting: plain)) == .requireApproval)
         #expect(world.decide(ObjectWrite(from: plain, to: secret)) == (isUndo ? .requireApproval : .allow))
     }
+
+    @Test("a DaemonSet that gives up its surge during a rollout keeps one pod on each node", arguments: ["bad", "new"])
+    func endedSurge(revision: String) throws {
+        func strategy(surge: Int) -> JSONValue {
+            [
+                "updateStrategy": [
+                    "rollingUpdate": ["maxSurge": surge.json, "maxUnavailable": (surge == 0 ? 1 : 0).json]
+                ]
+            ]
+        }
+        var live = try Live("DaemonSet", pods: ["old", revision], strategy(surge: 1), revisions: ["old", revision])
+        live.object["status"]?["desiredNumberScheduled"] = 1
+        #expect([0, 2].map { live.decide(strategy(surge: $0)) } == [.requireApproval, .allow])
+    }
+
+    @Test("a budget expects the daemons that are missing", arguments: [(2, Decision.allow), (3, .requireApproval)])
+    func missingDaemon(nodes: Int, expected: Decision) throws {
+        var live = try Live("DaemonSet", pods: ["old", "old"], budget: ["maxUnavailable": 1])
+        live.object["status"]?["desiredNumberScheduled"] = nodes.json
+        live.world.neighbors?.append(live.object)
+        #expect(live.world.decide(ObjectWrite(deleting: try #require(live.world.neighbors?.first))) == expected)
+    }
 }

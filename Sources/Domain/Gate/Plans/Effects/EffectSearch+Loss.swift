@@ -93,7 +93,14 @@ extension EffectSearch {
         // The status does not show a scale-down immediately.
         let isOutdated: Bool =
             loss.replicas != nil && change.state.otherStops.contains { $0.spec?["replicas"].podCount == $0.remaining }
-        let reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
+        var reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
+        // Kubernetes reports no size for a DaemonSet, which replaces a deleted pod only when that is gone.
+        if loss.kind == .daemonSet, loss.cause == .deletion, let owner = selected.first(where: isOfTarget)?.workload {
+            let sets = ResourceKind(group: "apps", version: "v1", kind: owner.kind, plural: loss.kind.usualPlural)
+            let set: JSONValue? = answer(to: Neighbors.Query(kind: sets))?.first { Self.name(of: $0) == owner.name }
+            let nodes: Int = set?[path: "status", "desiredNumberScheduled"].podCount ?? 0
+            reported = max(reported, nodes + others.count { $0.workload ?? ("", "") != owner })
+        }
         let ownBefore: Int = max(
             selected.count(where: isOfTarget),
             (change.through == nil ? change.before?["replicas"].podCount : change.state.replicas) ?? 0)

@@ -27,10 +27,16 @@ struct LivePods {
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
         guard change.kind == .daemonSet else { return }
-        let outdated: [PodView] = found.filter { $0.isActive && !current.after.contains($0.revision ?? "") }
         let strategy = RolloutStrategy(of: .daemonSet, change.before, replicas: replicas)
+        // When its surge ends, the pods of the current revision compete for their nodes too.
+        let endsSurge: Bool =
+            strategy.surge > 0 && RolloutStrategy(of: .daemonSet, change.after, replicas: replicas).surge == 0
+        let outdated: [PodView] = found.filter {
+            $0.isActive && (endsSurge || !current.after.contains($0.revision ?? ""))
+        }
         let isSurgeDue: Bool =
-            change.changesTemplate && strategy.surge > 0 && !pods.contains { before.contains($0.revision) }
+            (change.changesTemplate || endsSurge) && strategy.surge > 0
+            && !pods.contains { before.contains($0.revision) }
         duplicates = outdated.count { $0.isReady && $0.mayLoseNode(among: outdated, isSurgeDue: isSurgeDue) }
     }
 
@@ -50,8 +56,16 @@ struct LivePods {
 
     func turnover(withChangeAt size: Int) -> PodTurnover {
         let result: PodTurnover = turnover(to: change.after, size, current: current.after)
-        return change.kind == .daemonSet
-            ? result.leaving(atMost: min(daemonsThatStay, ready - duplicates), of: pods) : result
+        guard change.kind == .daemonSet else { return result }
+        var most: Int = min(daemonsThatStay, ready - duplicates)
+        let strategy = RolloutStrategy(of: .daemonSet, change.after, replicas: size)
+        // Without a surge, a DaemonSet keeps only the oldest pod of each node, and then replaces that one.
+        if let nodes = change.state.status?["desiredNumberScheduled"].podCount, pods.count > nodes, hasOutdated,
+            strategy.surge == 0, strategy.replacesPods
+        {
+            most = min(most, nodes - strategy.unavailable)
+        }
+        return result.leaving(atMost: most, of: pods)
     }
 
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
