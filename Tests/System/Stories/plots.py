@@ -59,6 +59,7 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout", "scratch")},
     **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued")},
     **{name: Plot("grant", name) for name in ("extension", "replay", "default-gpus", "audited-grant")},
+    "later-defaults": Plot("grant", "later-defaults"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

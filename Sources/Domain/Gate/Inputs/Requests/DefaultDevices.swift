@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// The extended resources that the LimitRanges of a namespace give to each container that does not name them. Kubernetes adds
 /// them to pods, so no template shows them.
@@ -7,6 +8,10 @@ package struct DefaultDevices: Sendable, Hashable {
     package static let source: TargetKind = TargetKind(group: "", name: "LimitRange")
 
     private var limits: [String: JSONValue] = [:]
+    /// Whether pods of the change's target are older than these defaults, so that their replacements get more than they have.
+    package var isNew: Bool = false
+
+    package var isEmpty: Bool { limits.isEmpty }
 
     /// Kubernetes takes any of several defaults, so the largest counts.
     package init(of ranges: [JSONValue]) {
@@ -14,28 +19,68 @@ package struct DefaultDevices: Sendable, Hashable {
             // A maximum without a default is also the default.
             let defaults: JSONValue = (item["max"] ?? [:]).merging(patch: item["default"] ?? [:])
             for (name, value) in defaults.objectValue ?? [:]
-            where name.contains("/") && Self.number(value) > limits[name].map(Self.number) ?? 0 {
+            where name.contains("/") && PodDevices.amount(value) > PodDevices.amount(limits[name] ?? 0) {
                 limits[name] = value
             }
         }
     }
 
-    private static func number(_ value: JSONValue) -> Double { Double(value.stringValue ?? value.text()) ?? .infinity }
+    /// Notes whether a replacement of one of these pods would get more than it has.
+    package mutating func compare(with pods: [PodView]) {
+        isNew = pods.contains { pod in
+            let present: [String: Int] = PodDevices(pod: pod.spec).resources
+            return PodDevices(pod: added(to: Self.withoutDefaults(pod))).resources.contains { $1 > present[$0] ?? 0 }
+        }
+    }
+
+    /// The PodSpec without the extended resources of earlier defaults. Kubernetes lists those in an annotation:
+    /// `LimitRanger plugin set: cpu, nvidia.com/gpu limit for container main; …`.
+    static func withoutDefaults(_ pod: PodView) -> JSONValue {
+        let note: String = pod.object[path: "metadata", "annotations", "kubernetes.io/limit-ranger"]?.stringValue ?? ""
+        let entries: [[Substring]] = note.split(separator: ";").map { $0.split(whereSeparator: ", ".contains) }
+        return patchingLimits(of: pod.spec) { container in
+            entries.filter { $0.last.map(String.init) == container["name"]?.stringValue }.joined()
+                .filter { $0.contains("/") }.withoutRepetition.map { (String($0), .null) }
+        }
+    }
 
     /// - Parameter pod: a PodSpec.
     func added(to pod: JSONValue) -> JSONValue {
         guard !limits.isEmpty else { return pod }
+        return Self.patchingLimits(of: pod) { container in
+            limits.filter { container[path: "resources", "limits", $0.key] == nil }.map { ($0, $1) }
+        }
+    }
+
+    private static func patchingLimits(of pod: JSONValue, with patch: (JSONValue) -> [(String, JSONValue)]) -> JSONValue
+    {
         var result: JSONValue = pod
         for field in ["initContainers", "containers"] {
             guard let containers = pod[field]?.arrayValue else { continue }
             result[field] = .array(
-                containers.map { container in
-                    let missing: [(String, JSONValue)] = limits.filter {
-                        container[path: "resources", "limits", $0.key] == nil
-                    }.map { ($0, $1) }
-                    return container.merging(patch: ["resources": ["limits": .object(JSONObject(missing))]])
-                })
+                containers.map { $0.merging(patch: ["resources": ["limits": .object(JSONObject(patch($0)))]]) })
         }
         return result
+    }
+}
+
+extension TargetChange {
+    /// The pod that it deletes, if an owner will replace it.
+    package var replacedPod: PodView? {
+        guard kind == .pod, operation == .delete, state.owner != nil else { return nil }
+        let pod = PodView(object(with: before ?? [:]))
+        return pod.isFinished ? nil : pod
+    }
+
+    /// The pods that an update can replace; nil if it only scales or stops its target. Without a selector, as for the kinds of
+    /// many operators, they are all pods of the namespace.
+    package var replaceablePods: Neighbors.Query? {
+        guard before != nil, operation != .delete, ![.pod, .job, .cronJob].contains(kind),
+            JSONDifference.between(before: before, after: after).contains(where: {
+                !$0.stopsOrShrinks && !["/replicas", "/revisionHistoryLimit"].contains($0.path)
+                    && ($0.path != "/paused" || $0.to != true)
+            })
+        else { return nil }
+        return .pods(before?[path: "selector", "matchLabels"].texts ?? [:])
     }
 }

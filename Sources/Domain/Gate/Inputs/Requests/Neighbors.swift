@@ -46,3 +46,8 @@ package struct Neighbors: Sendable, Hashable {
         return neighbors
     }
 }
+
+extension TargetKind {
+    /// For a built-in kind with a namespace, whose resource is known without discovery.
+    package var inVersion1: ResourceKind { ResourceKind(group: group, version: "v1", kind: name, plural: usualPlural) }
+}

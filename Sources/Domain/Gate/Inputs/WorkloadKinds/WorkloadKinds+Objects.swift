@@ -12,8 +12,14 @@ extension WorkloadKinds {
         before: WorkloadShape?, after: WorkloadShape?
     ) {
         guard mayRunPods(change.kind) else { return (nil, nil) }
-        let old = change.withEarlierMetadata
+        var old = change.withEarlierMetadata
+        if change.state.defaultDevices.isNew { old.state.defaultDevices = DefaultDevices(of: []) }
         let before = change.before.map { shape(of: old, spec: $0, mayHaveFinished: true, withAllRequests) }
+        // The owner of a deleted pod replaces it with a larger one.
+        if change.operation == .delete, change.state.defaultDevices.isNew, let spec = change.before {
+            let pod: JSONValue = DefaultDevices.withoutDefaults(PodView(change.object(with: spec)))
+            return (before, shape(of: change, spec: pod, mayHaveFinished: true, withAllRequests))
+        }
         guard change.operation != .delete, let spec = change.after else { return (before, nil) }
         // Some operators run a finished workload again when its spec changes.
         let isRewritten = spec != change.before || old.state.annotations != change.state.annotations

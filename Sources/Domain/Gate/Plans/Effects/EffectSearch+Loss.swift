@@ -96,8 +96,9 @@ extension EffectSearch {
         var reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
         // Kubernetes reports no size for a DaemonSet, which replaces a deleted pod only when that is gone.
         if loss.kind == .daemonSet, loss.cause == .deletion, let owner = selected.first(where: isOfTarget)?.workload {
-            let sets = ResourceKind(group: "apps", version: "v1", kind: owner.kind, plural: loss.kind.usualPlural)
-            let set: JSONValue? = answer(to: Neighbors.Query(kind: sets))?.first { Self.name(of: $0) == owner.name }
+            let set: JSONValue? = answer(to: Neighbors.Query(kind: loss.kind.inVersion1))?.first {
+                Self.name(of: $0) == owner.name
+            }
             let nodes: Int = set?[path: "status", "desiredNumberScheduled"].podCount ?? 0
             reported = max(reported, nodes + others.count { $0.workload ?? ("", "") != owner })
         }
@@ -131,8 +132,7 @@ extension EffectSearch {
                 $0.workload?.kind == kind.name && $0.workload ?? ("", "") != own?.workload ?? ("", "")
             }
             let groups: [String?: [PodView]] = Dictionary(grouping: others, by: \.workload?.name)
-            let resource = ResourceKind(group: "apps", version: "v1", kind: kind.name, plural: kind.usualPlural)
-            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: resource)) ?? [] {
+            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: kind.inVersion1)) ?? [] {
                 guard let group = groups[Self.name(of: workload)] else { continue }
                 let replicas: Int =
                     (workload[path: "spec", "replicas"] ?? workload[path: "status", "desiredNumberScheduled"]).podCount

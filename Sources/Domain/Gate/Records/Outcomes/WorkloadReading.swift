@@ -223,11 +223,6 @@ package struct WorkloadReading: Sendable {
     }
 }
 
-extension TargetKind {
-    /// For a built-in kind with a namespace, whose resource is known without discovery.
-    package var inVersion1: ResourceKind { ResourceKind(group: group, version: "v1", kind: name, plural: usualPlural) }
-}
-
 extension ObservedWorkload {
     var title: String { "\(kind.name) \(name)" }
 }

@@ -78,10 +78,15 @@ struct WorkloadEnder: Sendable {
         // Without any write, an operator's workload can finish, and another one can lose its autoscaler.
         let mayHaveChanged: Bool = lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind)
         if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
-            let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
-                TargetChange(unchanged: live))
-            reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change)).leasedSize(
-                after: lease.size)
+            do {
+                let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
+                    TargetChange(unchanged: live))
+                reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change))
+                    .leasedSize(
+                        after: lease.size)
+            } catch let status as Status where status.hasCode(.forbidden) {
+                // It keeps its room in the grant, and its notice must not wait for a permission.
+            }
         }
         return reading
     }

@@ -18,8 +18,10 @@ package struct WorkloadReader: Sendable {
     private let client: ReadingClient
     private let namespace: String
     private var memory: Memory?
-    /// LimitRanges are remembered only within one minute. Nil in a client, which does without those that its user may not list.
-    private var minute: Int64?
+    /// LimitRanges are remembered only within one minute.
+    private var minute: Int64 = 0
+    /// A client only previews, so it does without the LimitRanges that its user may not list.
+    private var isClient: Bool = false
     let kinds: WorkloadKinds
     /// The kinds of autoscalers that it lists besides HorizontalPodAutoscalers.
     private let otherScalers: [TargetKind]
@@ -42,6 +44,7 @@ package struct WorkloadReader: Sendable {
 
     package init(client: any ClusterClient, in namespace: String, _ kinds: WorkloadKinds) {
         (self.client, self.namespace, self.kinds) = (ReadingClient(client), namespace, kinds)
+        isClient = true
         otherScalers = kinds.autoscalerKinds.filter { $0 != .horizontalPodAutoscaler }
     }
 
@@ -80,8 +83,8 @@ package struct WorkloadReader: Sendable {
         for claim in kinds.claims(of: change) {
             change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
-        if change.mayGetDefaults(kinds) {
-            change.state.defaultDevices = DefaultDevices(of: try await limitRanges(for: change))
+        if change.mayGetDefaults(kinds) || change.replacedPod != nil {
+            change.state.defaultDevices = try await defaultDevices(for: change)
         }
         if let queue = change.queue, kinds.shapes(of: change).after?.mayCost == true {
             let found: [JSONValue]? = try await remembered("LocalQueue/\(queue)") {
@@ -97,9 +100,25 @@ package struct WorkloadReader: Sendable {
         return change
     }
 
+    private func defaultDevices(for change: TargetChange) async throws -> DefaultDevices {
+        var defaults = DefaultDevices(of: try await limitRanges(for: change))
+        guard !defaults.isEmpty else { return defaults }
+        if let pod = change.replacedPod {
+            defaults.compare(with: [pod])
+            return defaults.isNew ? defaults : DefaultDevices(of: [])
+        }
+        if let query = change.replaceablePods {
+            switch try await answer(to: query) {
+            case .found(let pods): defaults.compare(with: pods.map(PodView.init).filter(\.isActive))
+            case .forbidden: defaults.isNew = true
+            }
+        }
+        return defaults
+    }
+
     private func limitRanges(for change: TargetChange) async throws -> [JSONValue] {
         let read: @Sendable () async throws -> [JSONValue]? = {
-            try await remembered("LimitRange/\(minute ?? 0)") {
+            try await remembered("LimitRange/\(minute)") {
                 .array(try await list(DefaultDevices.source.inVersion1))
             }?.arrayValue
         }
@@ -107,8 +126,7 @@ package struct WorkloadReader: Sendable {
         if change.onlyRemovesReplicas || change.onlySuspends {
             return await Waiting.atMost(.seconds(3)) { (try? await read()) ?? [] } ?? []
         }
-        let addsNothing: Bool = change.before == change.after && change.through == nil
-        return (minute == nil || addsNothing ? try await unlessForbidden(read) : try await read()) ?? []
+        return (isClient ? try await unlessForbidden(read) : try await read()) ?? []
     }
 
     /// The specs of the ResourceFlavors for accelerators; empty without Kueue, or without that LocalQueue.

@@ -166,7 +166,10 @@ actor WorkloadRecorder {
             if pod.until == nil, pod.template.lacksClaims { incomplete[key] = (object, resource) }
             update(key) { [now = context.now()] in $0.set(pod, for: key, at: now) }
         case .workloads where object.string(at: "metadata", "deletionTimestamp") == nil:
-            let change = await withDependencies(Self.whole(object, of: resource), key)
+            let whole: JSONValue = Self.whole(object, of: resource)
+            let described: TargetChange? = await withDependencies(whole, key)
+            if described == nil { incomplete[key] = (object, resource) }
+            let change: TargetChange = described ?? TargetChange(unchanged: whole)
             let record = WorkloadRecord(change, selectedBy: watched.labels, context.cluster.policySetNow.workloadKinds)
             guard let shape = record.shape else { return link(object, as: key) }
             if shape.lacksDependencies { incomplete[key] = (object, resource) }
@@ -254,21 +257,21 @@ actor WorkloadRecorder {
         let spec: JSONValue = pod["spec"] ?? [:]
         let template = PodTemplate(
             pod: spec, annotations: pod[path: "metadata", "annotations"],
-            claims: spec["resourceClaims"] == nil ? [:] : await withDependencies(pod, key).claims)
+            claims: spec["resourceClaims"] == nil ? [:] : await withDependencies(pod, key)?.claims ?? [:])
         if templates.count >= 4_096 { templates.removeAll() }
         templates[pod] = template
         return template
     }
 
-    /// If the API server does not answer, the object has an unknown size until the next attempt.
-    private func withDependencies(_ object: JSONValue, _ key: ObjectKey) async -> TargetChange {
+    /// Nil if the API server does not answer.
+    private func withDependencies(_ object: JSONValue, _ key: ObjectKey) async -> TargetChange? {
         let change = TargetChange(unchanged: object)
         do {
             return try await WorkloadReader(context, in: key.namespace, remembering: memory).withDependencies(change)
         } catch {
             context.logger.warning(
                 "cannot read what a workload depends on", metadata: ["object": "\(key)", "error": "\(error)"])
-            return change
+            return nil
         }
     }
 
