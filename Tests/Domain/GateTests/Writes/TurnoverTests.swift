@@ -182,8 +182,8 @@ struct TurnoverTests {
     }
 
     @Test(
-        "the extra pod of a rollout needs room under a GPU limit",
-        arguments: [(16, Decision.requireApproval), (24, .allow)])
+        "the extra pods of a rollout need room under a GPU limit",
+        arguments: [(16, Decision.requireApproval), (24, .requireApproval), (32, .allow)])
     func surge(limit: Int, expected: Decision) throws {
         let live = try Live("Deployment", pods: ["old", "old"], gpus: 8, policy: "bounds: {maxGPUs: \(limit)}")
         #expect(live.decide(Live.template("new", gpus: 8)) == expected)
@@ -320,8 +320,8 @@ struct TurnoverTests {
         arguments: [(30, Decision.allow), (120, .requireApproval)])
     func slowRollout(grace: Int, expected: Decision) throws {
         let spec: JSONValue = ["template": ["spec": ["terminationGracePeriodSeconds": grace.json]]]
-        var live = try Live("Deployment", pods: ["old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 24}")
-        for index in 0..<2 { live.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
+        var live = try Live("Deployment", pods: ["old", "old", "old"], spec, gpus: 8, policy: "bounds: {maxGPUs: 40}")
+        for index in 0..<3 { live.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
         #expect(live.decide(Live.template("new", gpus: 8)) == expected)
     }
 

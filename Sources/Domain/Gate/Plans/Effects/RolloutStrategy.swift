@@ -10,6 +10,9 @@ struct RolloutStrategy {
     private(set) var unavailable: Int = 0
     /// How many pods it starts beyond its replicas.
     private(set) var surge: Int = 0
+    /// How many more can exist for a moment. A Deployment resizes two ReplicaSets in each step, and the new one can create its
+    /// pods before the old one has deleted any.
+    private(set) var overlap: Int = 0
     /// A StatefulSet leaves so many of its first pods as they are.
     let partition: Int
 
@@ -26,6 +29,7 @@ struct RolloutStrategy {
         case .deployment:
             surge = pods("maxSurge", or: "25%", roundingUp: true)
             unavailable = max(pods("maxUnavailable", or: "25%", roundingUp: false), surge == 0 ? 1 : 0)
+            overlap = surge + unavailable
         case .daemonSet:
             surge = pods("maxSurge", or: 0, roundingUp: true)
             unavailable = surge > 0 ? 0 : max(1, pods("maxUnavailable", or: 1, roundingUp: true))
@@ -52,12 +56,13 @@ extension TargetChange {
             state.isStatusCurrent && !changesTemplate
             ? (status?["updatedReplicas"] ?? status?["updatedNumberScheduled"]).podCount ?? 0 : 0
         let isStarted: Bool = strategy.replacesPods && (changesTemplate || !earlier.replacesPods)
-        guard isStarted || replicas + strategy.surge > present + earlier.surge, updated < existing else { return 0 }
+        let isWider: Bool = replicas + strategy.surge > present + earlier.surge || strategy.overlap > earlier.overlap
+        guard isStarted || isWider, updated < existing else { return 0 }
         if hasOnlyUnscheduledPods { return 0 }
         let counted: Int = max(new, mostReplicas ?? 0) + max(0, existing - max(old, mostReplicas ?? 0))
-        let surge: Int =
-            isStarted && keepsOldPods
-            ? max(strategy.surge, existing - max(updated, podsWithNewTemplate)) : strategy.surge
+        let outdated: Int = existing - max(updated, podsWithNewTemplate)
+        let surge: Int = max(
+            strategy.surge, isStarted && keepsOldPods ? outdated : min(outdated, strategy.surge + strategy.overlap))
         return max(0, replicas + min(surge, max(replicas, existing)) - counted)
     }
 
