@@ -54,7 +54,11 @@ rules:
 - apiGroups: [interlock.dev]
   resources: [verdictrecords/status]
   verbs: [patch]
-# Its UID is a part of the key for the hidden values in that record.
+# The UIDs of these two objects are a part of the key for the hidden values in that record.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [verdictrecords.interlock.dev]
+  verbs: [get]
 - apiGroups: [""]
   resources: [serviceaccounts]
   resourceNames: [default]

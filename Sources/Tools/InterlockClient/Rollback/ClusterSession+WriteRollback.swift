@@ -10,16 +10,15 @@ extension ClusterSession {
     package func rollback(of passed: PassedWrites) async throws -> [WriteRollback] {
         var steps: [WriteRollback] = WriteRollback.steps(of: passed)
         var kinds: [TargetKind: ResourceKind] = [:]
-        var holders: [String: JSONValue?] = [:]
+        let holders: [RecordedWrite.KeyHolder: JSONValue] = try await keyHolders(of: steps)
         for index in steps.indices {
-            let (write, namespace) = (steps[index].writes[0], steps[index].namespace)
+            let write: RecordedWrite = steps[index].writes[0]
             if kinds[write.kind] == nil {
                 kinds[write.kind] = try await APIClusterClient(client).resourceKind(
                     write.kind.name, apiVersion: write.apiVersion)
             }
-            if holders[namespace] == nil { holders[namespace] = .some(try await readableKeyHolder(in: namespace)) }
             steps[index].kind = kinds[write.kind]
-            try await plan(&steps[index], holder: holders[namespace] ?? nil)
+            try await plan(&steps[index], holders: holders)
         }
         var lists = ReadableLists(client: client)
         for namespace in steps.filter(\.changesObject).map(\.namespace).withoutRepetition {
@@ -86,7 +85,7 @@ extension ClusterSession {
                     }
                 }
             }
-            if !step.needed.isEmpty { try await plan(&step, holder: try await readableKeyHolder(in: step.namespace)) }
+            if !step.needed.isEmpty { try await plan(&step, holders: try await keyHolders(of: [step])) }
         }
         for name in RollbackNeighbors.configMaps(restoredBy: step.reversal) {
             guard try await list(.configMap)?.contains(where: { PodView($0).name == name }) == false else { continue }
@@ -118,7 +117,7 @@ extension ClusterSession {
         for _ in 0..<8 {
             do throws(APIError) { try await write(step, isDryRun: false) } catch {
                 guard error.status?.code == 409 else { throw error }
-                try await plan(&step, holder: try await readableKeyHolder(in: step.namespace))
+                try await plan(&step, holders: try await keyHolders(of: [step]))
                 guard step.action == shown.action else { break }
                 continue
             }
@@ -172,7 +171,7 @@ extension ClusterSession {
         }
     }
 
-    private func plan(_ step: inout WriteRollback, holder: JSONValue?) async throws {
+    private func plan(_ step: inout WriteRollback, holders: [RecordedWrite.KeyHolder: JSONValue]) async throws {
         guard let kind = step.kind else {
             step.obstacle = "the API server no longer serves this kind in \(step.writes[0].apiVersion)"
             return
@@ -193,18 +192,22 @@ extension ClusterSession {
             uid: metadata?["uid"]?.stringValue, resourceVersion: metadata?["resourceVersion"]?.stringValue)
         step.release = metadata?[path: "annotations", "meta.helm.sh/release-name"]?.stringValue
         step.reversal = WriteReversal(
-            of: step.writes, live: live, holder: holder, replaced: step.replaced, needed: step.needed)
+            of: step.writes, live: live, holders: step.writes[0].keyHolders(in: step.namespace, among: holders),
+            replaced: step.replaced, needed: step.needed)
     }
 
-    /// Without it, only the writes that have no hidden values can be rolled back, and the others say so.
-    private func readableKeyHolder(in namespace: String) async throws -> JSONValue? {
-        let holder: ChangeTarget = RecordedWrite.keyHolder
-        do throws(APIError) {
-            return try await client.get(holder.kind.inVersion1, namespace: namespace, name: holder.name)
-        } catch {
-            guard error.isNotFound || error.isForbidden else { throw error }
-            return nil
+    /// Those that the user can read. Without them, only writes without hidden values can be rolled back, and the others say so.
+    private func keyHolders(of steps: [WriteRollback]) async throws -> [RecordedWrite.KeyHolder: JSONValue] {
+        var objects: [RecordedWrite.KeyHolder: JSONValue] = [:]
+        for holder in Set(steps.flatMap { $0.writes[0].keyHolders(in: $0.namespace) }) {
+            do throws(APIError) {
+                objects[holder] = try await client.get(
+                    holder.kind, namespace: holder.key.namespace, name: holder.key.name)
+            } catch {
+                guard error.isNotFound || error.isForbidden else { throw error }
+            }
         }
+        return objects
     }
 }
 

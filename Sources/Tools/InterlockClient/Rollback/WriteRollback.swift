@@ -19,7 +19,7 @@ package struct WriteRollback: Sendable {
     let withLaterWrites: String?
     /// The paths of fields that must stay, each with the workload that needs it.
     var needed: [String: String] = [:]
-    package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holder: nil)
+    package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holders: nil)
     /// Why nothing is written to the object, whatever `reversal` says.
     var obstacle: String?
     var kind: ResourceKind?

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Rolling back direct writes")
 struct WriteReversalTests {
-    private static let holder: JSONValue = ["metadata": ["uid": "of-the-service-account"]]
+    private static let holders: [JSONValue] = [["metadata": ["uid": "of-the-service-account"]]]
 
     /// One object, and the agent's writes to it as they come back from a record.
     private struct Life {
@@ -20,14 +20,14 @@ struct WriteReversalTests {
         }
 
         mutating func note(_ write: RecordedWrite) throws {
-            var write = write.locked(with: holder)
+            var write = write.locked(with: holders)
             write.id = "w\(writes.count + 1)"
             writes.insert(try RecordedWrite(json: JSONValue(parsing: write.json.text())), at: 0)
         }
 
         @discardableResult
         mutating func rollBack(_ selected: [RecordedWrite]? = nil) -> WriteReversal {
-            let reversal = WriteReversal(of: selected ?? writes, live: live, holder: holder)
+            let reversal = WriteReversal(of: selected ?? writes, live: live, holders: holders)
             if case .restore(let patch) = reversal.action {
                 let manager: JSONValue = ["manager": .string(WriteReversal.fieldManager), "time": Fixture.now.json]
                 live = live.merging(patch: patch).merging(patch: ["metadata": ["managedFields": [manager]]])
@@ -141,15 +141,16 @@ struct WriteReversalTests {
         var life = Life(live: Self.deployment(["env A": 1]))
         try life.write(Self.deployment([:]))
         let other: JSONValue = ["metadata": ["uid": "guessed"]]
-        for holder in [nil, other] {
-            let reversal = WriteReversal(of: life.writes, live: life.live, holder: holder)
+        for holders in [nil, [other]] {
+            let reversal = WriteReversal(of: life.writes, live: life.live, holders: holders)
             #expect(
                 reversal.action == .none && reversal.remainders.first?.reason.contains("ServiceAccount default") == true
             )
         }
         var forged = life.writes[0]
         forged.uidDigest = "guessed"
-        #expect(WriteReversal(of: [forged], live: life.live.merging(patch: other), holder: Self.holder).action == .none)
+        #expect(
+            WriteReversal(of: [forged], live: life.live.merging(patch: other), holders: Self.holders).action == .none)
         #expect(life.rollBack().after?.text().contains("secret-1") == true)
     }
 
@@ -162,7 +163,7 @@ struct WriteReversalTests {
             try life.note(RecordedWrite(ObjectWrite(from: nil, to: created), result: created))
             try life.write(created.merging(patch: ["metadata": ["labels": ["by": "agent"]]]))
             let live = life.live.merging(patch: patch)
-            return WriteReversal(of: life.writes, live: live, holder: Self.holder, replaced: replaced).action
+            return WriteReversal(of: life.writes, live: live, holders: Self.holders, replaced: replaced).action
         }
         let web = Self.deployment(["env A": 1])
         #expect(try action(of: web, later: ["status": ["readyReplicas": 1]]) == .delete)
@@ -179,11 +180,11 @@ struct WriteReversalTests {
         try life.write(life.live.merging(patch: ["data": ["MODE": "b", "NEW": "x"]]))
         let variable: JSONValue = ["name": "NEW", "valueFrom": ["configMapKeyRef": ["name": "web", "key": "NEW"]]]
         let paths = RollbackNeighbors.keys(
-            removedBy: WriteReversal(of: life.writes, live: life.live, holder: Self.holder), from: "web",
+            removedBy: WriteReversal(of: life.writes, live: life.live, holders: Self.holders), from: "web",
             neededBy: WriteWorld.web(container: ["env": [variable]]))
         try #require(paths == ["/data/NEW"])
         let reversal = WriteReversal(
-            of: life.writes, live: life.live, holder: Self.holder, needed: [paths[0]: "Deployment web"])
+            of: life.writes, live: life.live, holders: Self.holders, needed: [paths[0]: "Deployment web"])
         #expect(reversal.action == .restore(["data": ["MODE": "a"]]) && reversal.remainders.map(\.path) == paths)
     }
 
@@ -249,7 +250,7 @@ struct WriteReversalTests {
             }
         for (write, result) in writes {
             let recorded = RecordedWrite(write, result: result)
-            let reversal = WriteReversal(of: [recorded], live: result, holder: nil)
+            let reversal = WriteReversal(of: [recorded], live: result, holders: nil)
             #expect(reversal.action == .none && reversal.remainders.count == 1, "\(recorded.title)")
             #expect(recorded.json.bytes().count < 1_000 && !recorded.json.text().contains("b2xk"))
         }
@@ -266,7 +267,7 @@ struct WriteReversalTests {
             status.add(one)
         }
         let (old, new) = (Self.deployment(["note": 1]), Self.deployment(["note": 2]))
-        let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new).locked(with: Self.holder)
+        let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new).locked(with: Self.holders)
         add(write, operation: "SetImage", at: 0)
         for second in 1...10_000 { add(write, operation: "Label", at: second) }
         #expect(status.fit() <= VerdictRecordStatus.maximumWriteBytes)
@@ -280,8 +281,21 @@ struct WriteReversalTests {
             WriteWorld.object("ConfigMap", ["data": ["a": "1"]]), WriteWorld.object("ConfigMap", ["data": ["a": "2"]])
         )
         let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new)
-        #expect(write.locked(with: Self.holder).sealed != nil)
+        #expect(write.locked(with: Self.holders).sealed != nil)
         #expect(write.locked(with: nil).sealed == nil)
         #expect(write.locked(with: nil).omission?.contains("ServiceAccount default") == true)
+    }
+
+    @Test("what the role view can read does not decrypt the values of a custom kind")
+    func customKind() {
+        let old = WriteWorld.object("Model", in: "example.com/v1", ["spec": ["token": "secret", "size": 1]])
+        let new = old.merging(patch: ["spec": ["token": .null]])
+        let write = RecordedWrite(ObjectWrite(from: old, to: new), result: new)
+        let holders: [JSONValue] = write.keyHolders(in: "shop").map { ["metadata": ["uid": $0.kind.kind.json]] }
+        func action(_ known: [JSONValue]) -> WriteReversal.Action {
+            WriteReversal(of: [write.locked(with: holders)], live: new, holders: known).action
+        }
+        #expect(action([["metadata": ["uid": "ServiceAccount"]]]) == .none)
+        #expect(action(holders) == .restore(["spec": ["token": "secret"]]))
     }
 }

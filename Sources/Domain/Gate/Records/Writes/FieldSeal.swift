@@ -49,35 +49,70 @@ struct FieldSeal {
 }
 
 extension RecordedWrite {
-    /// Kubernetes puts this ServiceAccount into every namespace. The roles `view` and `edit` can read it, but none of Interlock's
-    /// roles for people can, and no event has its UID.
-    package static let keyHolder: ChangeTarget = ChangeTarget(apiVersion: "v1", kind: "ServiceAccount", name: "default")
+    package struct KeyHolder: Sendable, Hashable {
+        package let kind: ResourceKind
+        package let key: ObjectKey
+    }
+
+    /// The kinds that Kubernetes' role `view` can read.
+    private static let viewable: [String: Set<String>] = [
+        "": [
+            "ConfigMap", "Endpoints", "PersistentVolumeClaim", "Pod", "ReplicationController", "Service",
+            "ServiceAccount",
+        ],
+        "apps": ["DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"], "batch": ["CronJob", "Job"],
+        "autoscaling": ["HorizontalPodAutoscaler"], "policy": ["PodDisruptionBudget"],
+        "networking.k8s.io": ["Ingress", "NetworkPolicy"],
+    ]
+
+    /// The objects whose UIDs make the second key. No event has those, and none of Interlock's roles for people can read them.
+    ///
+    /// Every built-in role that reads the ServiceAccount also reads the kinds of `view`. The other kinds add an object that only
+    /// administrators of the cluster can read.
+    package func keyHolders(in namespace: String) -> [KeyHolder] {
+        let account = KeyHolder(
+            kind: TargetKind(group: "", name: "ServiceAccount").inVersion1,
+            key: ObjectKey(namespace: namespace, name: "default"))
+        let definition = KeyHolder(
+            kind: .customResourceDefinition, key: ObjectKey(name: VerdictRecord.kind.qualifiedPlural))
+        return Self.viewable[kind.group]?.contains(kind.name) == true ? [account] : [account, definition]
+    }
+
+    /// Nil unless all of them were read.
+    package func keyHolders(in namespace: String, among objects: [KeyHolder: JSONValue]) -> [JSONValue]? {
+        let found: [JSONValue?] = keyHolders(in: namespace).map { objects[$0] }
+        return found.allSatisfy { $0 != nil } ? found.compactMap(\.self) : nil
+    }
+
+    var keyHolderTitles: [String] { keyHolders(in: "").map { "the \($0.kind.kind) \($0.key.name)" } }
 
     /// The write as a record stores it.
     ///
-    /// - Parameter holder: the object `keyHolder`; nil if it is missing or cannot be read. The hidden
+    /// - Parameter holders: the objects `keyHolders`; nil if one is missing or cannot be read. The hidden
     ///   values are then left out.
-    package func locked(with holder: JSONValue?) -> RecordedWrite {
+    package func locked(with holders: [JSONValue]?) -> RecordedWrite {
         var write: RecordedWrite = self
-        if sealed != nil, holder == nil {
+        if sealed != nil, holders == nil {
             write.sealed = nil
-            write.omission = "the controller could not read the ServiceAccount \(Self.keyHolder.name)"
+            write.omission = "the controller could not read \(keyHolderTitles.joined(separator: " or "))"
             return write
         }
-        write.sealed = sealed.flatMap { SealedBox.seal(Array($0.utf8), key: Self.key(of: holder)) }.map {
+        write.sealed = sealed.flatMap { SealedBox.seal(Array($0.utf8), key: Self.key(of: holders)) }.map {
             Base64.encode($0)
         }
         return write
     }
 
-    /// The sealed fields by their paths; nil if the holder does not have the key.
-    func unlocked(with holder: JSONValue?) -> JSONValue? {
+    /// The sealed fields by their paths; nil if the holders do not have the key.
+    func unlocked(with holders: [JSONValue]?) -> JSONValue? {
         guard let sealed else { return [:] }
         guard let box = Base64.decode(sealed.utf8),
-            let plain = SealedBox.open(box, key: Self.key(of: holder))
+            let plain = SealedBox.open(box, key: Self.key(of: holders))
         else { return nil }
         do { return try JSONValue(parsing: plain) } catch { return nil }
     }
 
-    private static func key(of holder: JSONValue?) -> [UInt8] { FieldSeal.key("the key of a record", of: holder) }
+    private static func key(of holders: [JSONValue]?) -> [UInt8] {
+        Digest.sha256((holders ?? []).flatMap { FieldSeal.key("the key of a record", of: $0) })
+    }
 }

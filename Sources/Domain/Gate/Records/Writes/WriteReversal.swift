@@ -37,11 +37,11 @@ package struct WriteReversal: Sendable, Hashable {
     /// - Parameters:
     ///   - writes: to one object, the latest first.
     ///   - live: the object of that name; nil if there is none.
-    ///   - holder: see `RecordedWrite.locked`.
+    ///   - holders: see `RecordedWrite.locked`.
     ///   - replaced: a deleted object whose place this one may have taken, as with `kubectl replace --force`.
     ///   - needed: the paths of fields that must stay, each with the workload that needs it.
     package init(
-        of writes: [RecordedWrite], live: JSONValue?, holder: JSONValue?, replaced: String? = nil,
+        of writes: [RecordedWrite], live: JSONValue?, holders: [JSONValue]?, replaced: String? = nil,
         needed: [String: String] = [:]
     ) {
         self.needed = needed
@@ -64,7 +64,7 @@ package struct WriteReversal: Sendable, Hashable {
                 keep(write, because: reason)
                 overwritten += write.changes.map { ChangedField.steps(of: $0.path) }
             } else {
-                revert(write, in: &restored, of: live, holder: holder)
+                revert(write, in: &restored, of: live, holders: holders)
             }
         }
         // Without its empty maps, the patch would also remove the annotations that the content omits.
@@ -93,17 +93,18 @@ package struct WriteReversal: Sendable, Hashable {
     }
 
     private mutating func revert(
-        _ write: RecordedWrite, in content: inout JSONValue, of live: JSONValue, holder: JSONValue?
+        _ write: RecordedWrite, in content: inout JSONValue, of live: JSONValue, holders: [JSONValue]?
     ) {
-        let seals: JSONValue? = write.unlocked(with: holder)
+        let seals: JSONValue? = write.unlocked(with: holders)
         guard let seals else {
             overwritten += write.changes.map { ChangedField.steps(of: $0.path) }
-            let name: String = RecordedWrite.keyHolder.name
+            let titles: [String] = write.keyHolderTitles
             return keep(
                 write,
-                because: holder == nil
-                    ? "to decrypt its previous values, you need get on the ServiceAccount \(name)"
-                    : "its previous values cannot be decrypted, because the ServiceAccount \(name) was created again")
+                because: holders == nil
+                    ? "to decrypt its previous values, you need get on \(titles.joined(separator: " and on "))"
+                    : "its previous values cannot be decrypted, because \(titles.joined(separator: " or ")) was created again"
+            )
         }
         for field in write.changes {
             let steps: [String] = ChangedField.steps(of: field.path)

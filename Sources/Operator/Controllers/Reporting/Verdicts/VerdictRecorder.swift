@@ -98,17 +98,15 @@ actor VerdictRecorder {
 
     /// No record may get a hidden value without its second key.
     private func locking(_ writes: [RecordedWrite], in namespace: String) async throws -> [RecordedWrite] {
-        guard writes.contains(where: { $0.sealed != nil }) else { return writes }
-        let key = ObjectKey(namespace: namespace, name: RecordedWrite.keyHolder.name)
-        var holder: JSONValue?
-        do {
-            holder = try await client.get(ResourceReference(kind: RecordedWrite.keyHolder.kind.inVersion1, key: key))
-        } catch let status as Status
-            where status.hasCode(.forbidden)
-        {
-            holder = nil
+        var objects: [RecordedWrite.KeyHolder: JSONValue] = [:]
+        for holder in Set(writes.filter { $0.sealed != nil }.flatMap { $0.keyHolders(in: namespace) }) {
+            do {
+                objects[holder] = try await client.get(ResourceReference(kind: holder.kind, key: holder.key))
+            } catch let status as Status where status.hasCode(.forbidden) {
+                continue
+            }
         }
-        return writes.map { $0.locked(with: holder) }
+        return writes.map { $0.locked(with: $0.keyHolders(in: namespace, among: objects)) }
     }
 
     private func write(_ queued: VerdictQueue.Addition, in namespace: String) async throws -> Int {
