@@ -134,6 +134,7 @@ def reported(cluster):
 def breaker(cluster):
     error = _agent(cluster).refused(*_patch("healthy", env=[{"name": "LOAD", "value": "2"}]))
     expect_text(error, "Warning: Interlock: regression", "circuit breaker of policy")
+    expect_text(cluster.admin.attempt("interlock", "status", "-n", NAMESPACE).stdout, "breakers")
     _agent(cluster).run(*_patch("healthy", env=[{"name": "LOAD", "value": "0"}]))
 
 

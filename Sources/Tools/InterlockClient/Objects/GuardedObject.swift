@@ -49,6 +49,8 @@ package struct GuardedObject: Sendable {
     /// Leases and scale-downs, one line each.
     package var terms: [String] = []
     package var grant: GrantStatus?
+    /// Of an agent: why its circuit breaker is open.
+    package var breaker: String?
     package var approverTerms: ApproverTerms?
     /// Of a pool: the nodes that leave it.
     package var drains: [NodeDrain] = []
@@ -171,6 +173,7 @@ package struct GuardedObject: Sendable {
         kind = AgentConfig.kind
         metadata = config.metadata
         state = Self.state(of: config.status.conditions)
+        breaker = config.status.conditions[ConditionType.circuitBreakerOpen]?.message
         message = config.status.message
         requester = Self.requester(of: config.metadata, config.status.approvals)
         plan = config.status.plan

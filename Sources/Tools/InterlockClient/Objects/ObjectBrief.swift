@@ -30,6 +30,8 @@ package final class ObjectBrief: Sendable {
     package let capacity: PoolCapacity?
     package let rolloutPhase: RolloutPhase?
     package let grant: GrantStatus?
+    /// Why the circuit breaker of an agent is open.
+    package let breaker: String?
     /// Null in a list of the form `text`.
     package let document: PackedJSON
 
@@ -50,6 +52,7 @@ package final class ObjectBrief: Sendable {
         capacity = object.capacity
         rolloutPhase = object.rollout?.phase
         grant = object.grant
+        breaker = object.breaker
         document = PackedJSON(form == .document ? object.briefJSON(with: summary) : .null)
     }
 

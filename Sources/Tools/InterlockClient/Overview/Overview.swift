@@ -73,6 +73,9 @@ package struct Overview {
         return namespaces.contains(String(name.prefix(while: { $0 != "/" })))
     }
 
+    /// The agents whose circuit breaker is open.
+    package var breakers: [ObjectBrief] { readable([.agent]).filter { $0.breaker != nil } }
+
     package var rollouts: [ObjectBrief] {
         readable([.agent]).filter { [.evaluating, .progressing, .paused].contains($0.rolloutPhase) }
     }

@@ -28,6 +28,7 @@ package enum OverviewDocument {
         list("running", overview.running, of: [.task])
         list("grants", overview.grants, of: [.task])
         list("rollouts", overview.rollouts, of: [.agent])
+        list("breakers", overview.breakers, of: [.agent])
         list("pools", overview.readable([.pool]), of: [.pool])
         switch overview.policies {
         case .success(let policies):

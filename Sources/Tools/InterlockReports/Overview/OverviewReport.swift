@@ -20,7 +20,8 @@ package struct OverviewReport {
 
     package var lines: [String] {
         let title = facts.terminal.paragraph("\(overview.server) as \(overview.user), \(place)", style: .bold)
-        let state = overview.health.flatMap(health) + stuck + regressed + halts + audits
+        let state: [String] = [overview.health.flatMap(health), stuck, regressed, breakers, halts, audits].flatMap(
+            \.self)
         return [title, state, waiting + running + grants + leases + rollouts, pools + pods + money + closings]
             .paragraphs
     }
@@ -69,6 +70,11 @@ package struct OverviewReport {
                 "after write/\(entry.write.id) in \(entry.namespace) at \(entry.write.at): \(printable(failure, limit: 200))"
         }
         return texts.isEmpty ? [] : facts.lines("regressed", first(texts, all: "history -A --since 1h"), style: .red)
+    }
+
+    private var breakers: [String] {
+        let texts: [String] = overview.breakers.map { "\($0.address): \(printable($0.breaker ?? "", limit: 300))" }
+        return facts.lines("breakers", first(texts, all: "status -A -o json"), style: .yellow)
     }
 
     private var halts: [String] {

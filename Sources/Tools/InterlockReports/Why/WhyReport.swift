@@ -55,7 +55,9 @@ package struct WhyReport {
 
     private func planFacts(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {
         guard let summary else { return [] }
+        let isLate: Bool = object.grant?.delay != nil && object.grant?.endedAt == nil
         return plan.facts(of: summary, at: object.isWaiting ? now : nil)
+            + facts.lines("late", isLate ? ["its pods are not gone yet, so the bill can exceed this plan"] : [])
     }
 
     private func heading(of object: GuardedObject, _ summary: PlanSummary?) -> [String] {

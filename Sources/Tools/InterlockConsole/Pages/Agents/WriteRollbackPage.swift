@@ -84,6 +84,11 @@ struct WriteRollbackPage {
             "Roll back", id: "undo",
             steps.isEmpty
                 ? [ConsoleParts.quiet("No recorded write matches.")]
-                : parts + [steps.contains(where: \.changesObject) ? form : ""])
+                : parts + [steps.contains(where: \.changesObject) ? form : result])
+    }
+
+    private var result: HTML {
+        guard steps.allSatisfy(\.remainders.isEmpty) else { return "" }
+        return ConsoleParts.notice(.good, HTML("Undone: no object has these changes any longer." as String))
     }
 }

@@ -88,7 +88,7 @@ enum EscalationReason: String, Sendable, Hashable, CaseIterable {
         case .budgetClosing: "A budget is running out"
         case .poolsClosed: "A budget has closed pools"
         case .circuitBreakerOpen: "An agent's tasks keep failing"
-        case .regressed: "A workload is failing after an agent's write"
+        case .regressed: "A workload needs attention after an agent's write"
         case .rolledBack: "Rolled back"
         case .needsDecision: "A task needs a decision"
         case .rolloutPaused: "A rollout is waiting for promotion"
