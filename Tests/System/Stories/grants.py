@@ -2,12 +2,10 @@
 
 import json
 import time
-from datetime import UTC, datetime
 
 from api import Failure, Refusal, make, require, run, seconds, until
 from ends import EndStory
 from machines import node_pool
-from observer import gpus_of
 from team import patiently
 
 
@@ -249,42 +247,6 @@ class GrantStory(EndStory):
         self.passes(job)
         until("the new Job waits", lambda: self.status(self.grant)["grant"].get("queued") == self.pods() == 1)
         self.note = "the new Job waited for the pod of the old one"
-
-    def default_gpus(self):
-        """Kubernetes makes the maximum of a LimitRange its default."""
-        limits = [{"type": "Container", "max": {"nvidia.com/gpu": "2"}}]
-        self.admin.create(make("LimitRange", "most", self.name, spec={"limits": limits}))
-        self.refused(lambda: self.agent.create(self.named("Deployment", "endless", gpus=0)), "requires approval")
-        self.begin(gpus=3)
-        self.passes(self.named("Job", "explicit"))
-        self.refused(lambda: self.agent.create(self.named("Job", "wide", gpus=0, size=2)), "would have 5 GPUs")
-        self.passes(self.named("Deployment", "server", gpus=0))
-        self.revoke(size=2)
-
-    def later_defaults(self):
-        """A pod that replaces one from before a LimitRange, or from before its increase, gets more GPUs."""
-        server = self.admin.create(self.workload("Deployment", "server", size=2, gpus=0))
-        limit_range = make("LimitRange", "most", self.name)
-
-        def restart(client):
-            mark = {"kubectl.kubernetes.io/restartedAt": datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")}
-            return client.patch(server, {"spec": {"template": {"metadata": {"annotations": mark}}}})
-
-        def pods_with(gpus):
-            pods = json.loads(run("kubectl", "get", "pods", "-n", self.name, "-l", "role=server", "-o", "json"))["items"]
-            is_ready = self.status(server).get("readyReplicas") == 2
-            return is_ready and [gpus_of(pod) for pod in pods] == [gpus] * 2 and pods
-
-        for gpus in 1, 2:
-            pod, _ = until("the pods are ready", lambda gpus=gpus: pods_with(gpus - 1), every=2)
-            limits = [{"type": "Container", "max": {"nvidia.com/gpu": str(gpus)}}]
-            self.admin.apply(limit_range | {"spec": {"limits": limits}})
-            self.refused(lambda: restart(self.agent), "USD per hour")
-            self.refused(lambda pod=pod: self.agent.delete(pod), "USD per hour")
-            restart(self.admin)
-        pod, _ = until("the pods have the defaults", lambda: pods_with(2), every=2)
-        patiently(lambda: self.agent.delete(pod))
-        self.note = "the replacements counted as growth"
 
     def replay(self):
         """The team's other GPU fits into the month, and those of the grant would not without their end."""

@@ -38,7 +38,7 @@ package struct NamespaceObjects: Sendable {
             change.claims[claim.title] = object(target).map(claim.requests(in:))
         }
         if change.mayGetDefaults(kinds) {
-            change.state.defaultDevices = DefaultDevices(of: all(of: DefaultDevices.source))
+            change.state.containerDefaults = ContainerDefaults(of: all(of: ContainerDefaults.source))
         }
         return scaled(change, kinds)
     }

@@ -22,7 +22,7 @@ package struct WorkloadState: Sendable, Hashable {
     package var references: [String: JSONValue] = [:]
     /// The specs of the ResourceFlavors with accelerators that its queue offers.
     package var flavors: [JSONValue] = []
-    package var defaultDevices: DefaultDevices = DefaultDevices(of: [])
+    package var containerDefaults: ContainerDefaults = ContainerDefaults(of: [])
     /// The minimum replicas of its autoscalers, before and after the change; nil if it has none.
     package var minReplicasBefore: Int?
     package var minReplicasAfter: Int?

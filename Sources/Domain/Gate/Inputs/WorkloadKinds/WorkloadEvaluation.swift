@@ -83,7 +83,8 @@ struct WorkloadEvaluation {
         return least...max(least, most)
     }
 
-    mutating func podSets(withAllRequests: Bool = false, defaults: DefaultDevices? = nil) throws(Failure) -> [PodSet] {
+    mutating func podSets(withAllRequests: Bool = false, defaults: ContainerDefaults? = nil) throws(Failure) -> [PodSet]
+    {
         var sets: [PodSet] = []
         for programs in kind.podSets {
             for item in try list(programs.forEach, "forEach", orElse: [.null]) {
@@ -98,7 +99,7 @@ struct WorkloadEvaluation {
     }
 
     private mutating func podSet(
-        _ programs: CompiledWorkloadKind.PodSetPrograms, withAllRequests: Bool, defaults: DefaultDevices?
+        _ programs: CompiledWorkloadKind.PodSetPrograms, withAllRequests: Bool, defaults: ContainerDefaults?
     ) throws(Failure)
         -> PodSet
     {

@@ -13,11 +13,11 @@ extension WorkloadKinds {
     ) {
         guard mayRunPods(change.kind) else { return (nil, nil) }
         var old = change.withEarlierMetadata
-        if change.state.defaultDevices.isNew { old.state.defaultDevices = DefaultDevices(of: []) }
+        old.state.containerDefaults = change.state.containerDefaults.ofRunningPods
         let before = change.before.map { shape(of: old, spec: $0, mayHaveFinished: true, withAllRequests) }
         // The owner of a deleted pod replaces it with a larger one.
-        if change.operation == .delete, change.state.defaultDevices.isNew, let spec = change.before {
-            let pod: JSONValue = DefaultDevices.withoutDefaults(PodView(change.object(with: spec)))
+        if change.operation == .delete, change.state.containerDefaults.isNew, let spec = change.before {
+            let pod: JSONValue = ContainerDefaults.withoutDefaults(PodView(change.object(with: spec)))
             return (before, shape(of: change, spec: pod, mayHaveFinished: true, withAllRequests))
         }
         guard change.operation != .delete, let spec = change.after else { return (before, nil) }
@@ -88,7 +88,7 @@ extension WorkloadKinds {
             shape.isWaiting = isSuspended && queue != nil
             guard shape.unknown == nil else { return shape }
             shape.podSets = try evaluation.podSets(
-                withAllRequests: withAllRequests, defaults: change.state.defaultDevices
+                withAllRequests: withAllRequests, defaults: change.state.containerDefaults
             ).map {
                 $0.with(claims: change.claims)
             }

@@ -48,7 +48,7 @@ package struct GrantMeter: Sendable {
         var (present, atStart, unsettled) = (WorkloadAmount.zero, Money.zero, Money.zero)
         var running: Set<WorkloadID> = []
         let owners = Set(leases.filter { $0.isMeasured && !unread.contains($0) }.map(\.id))
-        let unleased: Set<WorkloadID> = earlier.stoppedAt == nil ? [] : earlier.unleasedWorkloads.subtracting(owners)
+        let unleased: Set<WorkloadID> = earlier.unleasedWorkloads.subtracting(owners)
         let costs: PodCosts? = context.costs(apart: owners.union(unleased), in: namespace, since: earlier.through)
         for (run, amount) in costs?.runs ?? [:] where unleased.contains(run.owner) && run.until == nil {
             keptNodes[run.owner] = keptNodes[run.owner, default: .zero] + amount.hourly

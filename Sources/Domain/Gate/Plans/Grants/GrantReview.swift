@@ -28,6 +28,7 @@ struct GrantReview {
         if change.direct?.verb == .connect { return change.kind == .pod ? nil : "it covers connections only to pods" }
         if let harm = effects.first(where: isAgainstOthers) { return "the write \(harm.effect.text)" }
         if change.operation == .delete {
+            if change.state.containerDefaults.isNew { return "a LimitRange gives its replacement more GPUs" }
             return change.isOrphaning
                 ? "the deletion leaves pods running; set its propagationPolicy to Background" : nil
         }

@@ -89,11 +89,19 @@ struct GrantRoom {
         let shift: Int = leaving.shift(by: change.change, growth: size.gpus - (own?.gpus ?? 0))
         var others: LeasedSize = used.combined(with: own, by: -)
         others.gpus += min(0, shift)
+        // A LimitRange's default was lowered since the lease was read, and the running pods keep what they have.
+        if let own, own.oldPodMilliGPUs == nil, let now = change.workload?.most.before, now.pods == own.pods,
+            size.pods > own.pods, !change.change.changesTemplate
+        {
+            others.gpus += max(0, own.gpus - now.gpus)
+        }
         used = others.combined(with: change.peak(at: size, after: own), by: +)
         used.gpus += max(0, shift)
         let passing: [Excess] = excess(of: used, over: before)
         // A person can accept a rollout beyond the ceiling, which must not become room for a larger spec.
         if own?.oldPodMilliGPUs != nil { before.gpus = others.gpus + (change.workload?.most.before.gpus ?? 0) }
+        // The lease may already have the size of a raised default, which nobody has admitted.
+        if change.change.state.containerDefaults.isNew { before.gpus = others.gpus }
         let lasting: [Excess] = excess(of: others.combined(with: size, by: +), over: before)
         return lasting.isEmpty && change.change.through != nil ? passing : lasting
     }

@@ -32,7 +32,10 @@ struct LeavingPods {
                 || Self.hasRoomForOldPods(lease, context.commitments.existing[namespace]?.workloads)
             let within: Int = fillsRoom ? min(amount.gpuUnits, room[run.owner] ?? 0) : 0
             room[run.owner]? -= within
-            guard run.stopsWithin.map(Int.init) ?? lease.graceSeconds ?? 0 > Self.briefGrace else {
+            let stays: Bool =
+                within < amount.gpuUnits && run.stopsWithin == nil
+                && Self.keepsAllPods(lease, context.commitments.existing[namespace]?.workloads)
+            guard stays || run.stopsWithin.map(Int.init) ?? lease.graceSeconds ?? 0 > Self.briefGrace else {
                 brief += amount.gpuUnits - within
                 continue
             }
@@ -42,6 +45,16 @@ struct LeavingPods {
         gpus =
             Accelerators.gpus(inUnits: slow.values.map(\.beyond).reduce(0, +))
             + max(0, Accelerators.gpus(inUnits: brief) - terms.gpus)
+    }
+
+    /// Whether it has no pod too many. Pods beyond its room are then larger than their template says, as after a change of a LimitRange.
+    private static func keepsAllPods(_ lease: WorkloadLease, _ workloads: NamespaceWorkloads?) -> Bool {
+        guard let workloads, lease.from != nil, lease.endedAt == nil, lease.isHeld != true else { return false }
+        let active: Int = workloads.pods.count { name, pod in
+            pod.stopsWithin == nil && pod.until == nil
+                && workloads.chain(from: WorkloadID(.pod, name), ownedBy: pod.owner) { $0 == lease.id }.last == lease.id
+        }
+        return active <= lease.size?.pods ?? 0
     }
 
     /// The room of a rollout includes its old pods. A StatefulSet and the strategy `Recreate` replace a pod only when it is gone.

@@ -120,6 +120,8 @@ extension ChangeSample {
                 stored["annotations"] = change.state.annotations.json
                 stored["annotationsBefore"] = change.state.annotationsBefore?.json
                 stored["restoresRevision"] = change.state.restoresRevision ? true : nil
+                stored["limitRange"] = change.state.containerDefaults.range
+                stored["hasNewDefaults"] = change.state.containerDefaults.isNew ? true : nil
                 stored["effects"] = known.found.filter { !$0.isOwnWork }.map(\.effect).json
                 stored["ownEffects"] = known.found.filter(\.isOwnWork).map(\.effect).json
                 stored["isCleanup"] = known.isCleanup ? true : nil
@@ -143,6 +145,8 @@ extension ChangeSample {
             request.changes[index].state.annotations = try members.decode("annotations")
             request.changes[index].state.annotationsBefore = try members.decodeIfPresent("annotationsBefore")
             request.changes[index].state.restoresRevision = members["restoresRevision"] == true
+            request.changes[index].state.containerDefaults = ContainerDefaults(of: [members["limitRange"] ?? [:]])
+            request.changes[index].state.containerDefaults.isNew = members["hasNewDefaults"] == true
             request.changes[index].state.knownEffects = KnownEffects(
                 found: effects.map { .init(effect: $0) } + own.map { .init(effect: $0, isOwnWork: true) },
                 isCleanup: members["isCleanup"] == true, isPartial: members["isPartial"] == true,
@@ -158,6 +162,7 @@ extension WorkloadState {
         state.annotations = annotations.filter { SampleMask.openAnnotations.contains($0.key) }
         state.annotationsBefore = annotationsBefore?.filter { SampleMask.openAnnotations.contains($0.key) }
         state.owner = owner
+        state.containerDefaults = containerDefaults
         state.minReplicasBefore = minReplicasBefore
         state.minReplicasAfter = minReplicasAfter
         state.isUndo = isUndo

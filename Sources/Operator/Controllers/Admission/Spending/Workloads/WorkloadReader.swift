@@ -84,7 +84,7 @@ package struct WorkloadReader: Sendable {
             change.claims[claim.title] = try await object(of: claim).map(claim.requests(in:))
         }
         if change.mayGetDefaults(kinds) || change.replacedPod != nil {
-            change.state.defaultDevices = try await defaultDevices(for: change)
+            change.state.containerDefaults = try await containerDefaults(for: change)
         }
         if let queue = change.queue, kinds.shapes(of: change).after?.mayCost == true {
             let found: [JSONValue]? = try await remembered("LocalQueue/\(queue)") {
@@ -100,14 +100,13 @@ package struct WorkloadReader: Sendable {
         return change
     }
 
-    private func defaultDevices(for change: TargetChange) async throws -> DefaultDevices {
-        var defaults = DefaultDevices(of: try await limitRanges(for: change))
-        guard !defaults.isEmpty else { return defaults }
+    private func containerDefaults(for change: TargetChange) async throws -> ContainerDefaults {
+        var defaults = ContainerDefaults(of: try await limitRanges(for: change))
         if let pod = change.replacedPod {
             defaults.compare(with: [pod])
-            return defaults.isNew ? defaults : DefaultDevices(of: [])
+            return defaults.isNew ? defaults : ContainerDefaults(of: [])
         }
-        if let query = change.replaceablePods {
+        if defaults.hasDevices, let query = change.replaceablePods {
             switch try await answer(to: query) {
             case .found(let pods): defaults.compare(with: pods.map(PodView.init).filter(\.isActive))
             case .forbidden: defaults.isNew = true
@@ -119,7 +118,7 @@ package struct WorkloadReader: Sendable {
     private func limitRanges(for change: TargetChange) async throws -> [JSONValue] {
         let read: @Sendable () async throws -> [JSONValue]? = {
             try await remembered("LimitRange/\(minute)") {
-                .array(try await list(DefaultDevices.source.inVersion1))
+                .array(try await list(ContainerDefaults.source.inVersion1))
             }?.arrayValue
         }
         // Stopping must not wait for them. They would only show that it saves more.

@@ -2,16 +2,32 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The extended resources that the LimitRanges of a namespace give to each container that does not name them. Kubernetes adds
+/// The resources that the LimitRanges of a namespace give to each container that does not name them. Kubernetes adds
 /// them to pods, so no template shows them.
-package struct DefaultDevices: Sendable, Hashable {
+package struct ContainerDefaults: Sendable, Hashable {
     package static let source: TargetKind = TargetKind(group: "", name: "LimitRange")
 
+    /// Of extended resources.
     private var limits: [String: JSONValue] = [:]
-    /// Whether pods of the change's target are older than these defaults, so that their replacements get more than they have.
+    /// Of CPUs and memory.
+    private var requests: [String: JSONValue] = [:]
+    /// Whether pods of the change's target are older than these defaults, so that their replacements get more devices.
     package var isNew: Bool = false
 
-    package var isEmpty: Bool { limits.isEmpty }
+    package var hasDevices: Bool { !limits.isEmpty }
+
+    /// What the running pods have certainly got.
+    var ofRunningPods: ContainerDefaults {
+        var earlier: ContainerDefaults = self
+        if isNew { earlier.limits = [:] }
+        return earlier
+    }
+
+    /// One LimitRange with the same defaults, for a record; nil without any.
+    var range: JSONValue? {
+        guard hasDevices || !requests.isEmpty else { return nil }
+        return ["spec": ["limits": [["type": "Container", "default": limits.json, "defaultRequest": requests.json]]]]
+    }
 
     /// Kubernetes takes any of several defaults, so the largest counts.
     package init(of ranges: [JSONValue]) {
@@ -21,6 +37,14 @@ package struct DefaultDevices: Sendable, Hashable {
             for (name, value) in defaults.objectValue ?? [:]
             where name.contains("/") && PodDevices.amount(value) > PodDevices.amount(limits[name] ?? 0) {
                 limits[name] = value
+            }
+            for (name, unit) in PodRequests.units {
+                guard let value = item["defaultRequest"]?[name] ?? defaults[name] ?? item["min"]?[name] else {
+                    continue
+                }
+                requests[name] = [value, requests[name] ?? 0].max {
+                    PodDevices.amount($0, unit: unit) < PodDevices.amount($1, unit: unit)
+                }
             }
         }
     }
@@ -46,9 +70,11 @@ package struct DefaultDevices: Sendable, Hashable {
 
     /// - Parameter pod: a PodSpec.
     func added(to pod: JSONValue) -> JSONValue {
-        guard !limits.isEmpty else { return pod }
+        guard hasDevices || !requests.isEmpty else { return pod }
+        // Kubernetes requests the limit where a request is missing, so a limit can stand for a default request.
+        let all: [String: JSONValue] = limits.merging(requests) { first, _ in first }
         return Self.patchingLimits(of: pod) { container in
-            limits.filter { container[path: "resources", "limits", $0.key] == nil }.map { ($0, $1) }
+            all.filter { container[path: "resources", "limits", $0.key] == nil }.map { ($0, $1) }
         }
     }
 
