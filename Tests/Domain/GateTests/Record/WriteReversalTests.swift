@@ -298,4 +298,17 @@ struct WriteReversalTests {
         #expect(action([["metadata": ["uid": "ServiceAccount"]]]) == .none)
         #expect(action(holders) == .restore(["spec": ["token": "secret"]]))
     }
+
+    @Test(
+        "a workload needs a ConfigMap unless its controller is checked instead",
+        arguments: [("example.com/v1", "Model", true), ("apps/v1", "ReplicaSet", true), ("batch/v1", "CronJob", false)])
+    func ownedUser(version: String, kind: String, isNeeded: Bool) {
+        var write = RecordedWrite()
+        write.name = "settings"
+        var workload = WriteWorld.web(container: ["envFrom": [["configMapRef": ["name": "settings"]]]])
+        workload["metadata"]?["ownerReferences"] = [
+            ["apiVersion": version.json, "kind": kind.json, "name": "a", "controller": true]
+        ]
+        #expect(RollbackNeighbors.uses(write, workload) == isNeeded)
+    }
 }

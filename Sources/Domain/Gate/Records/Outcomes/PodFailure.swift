@@ -100,6 +100,12 @@ enum PodFailure: Sendable, Hashable {
     {
         let age: Duration = now - max(pod.createdAt ?? now, background.since)
         guard pod.spec["nodeName"] != nil else {
+            let lacksClaim: Bool = (pod.object[path: "status", "conditions"]?.arrayValue ?? []).contains {
+                $0["message"]?.stringValue?.contains(#/persistentvolumeclaim "\S+" not found/#) == true
+            }
+            if lacksClaim, background.aspects.contains(.template) {
+                return .start(reason: "a volume names a missing claim")
+            }
             // Otherwise the cluster has no room, as after a scale-up or the loss of a node.
             return background.aspects.contains(.placement) && age >= longestScheduling ? .unschedulable : nil
         }

@@ -65,9 +65,16 @@ extension WriteObservation {
         if let probe = field.steps.firstIndex(where: { $0.hasSuffix("Probe") }) {
             return [.template, probe == field.steps.count - 1 && field.before == nil ? .newProbe : .changedProbe]
         }
-        if !steps.isDisjoint(with: [
-            "resources", "nodeSelector", "affinity", "tolerations", "topologySpreadConstraints",
-        ]) {
+        let addsClaim: Bool = (field.after?.arrayValue ?? [field.after ?? [:]]).contains {
+            $0["persistentVolumeClaim"] != nil
+        }
+        if addsClaim
+            || !steps.isDisjoint(with: [
+                "resources", "nodeSelector", "affinity", "tolerations", "topologySpreadConstraints",
+                "persistentVolumeClaim",
+                "schedulerName", "schedulingGates", "runtimeClassName", "resourceClaims", "hostPort", "hostNetwork",
+            ])
+        {
             return [.template, .placement]
         }
         return steps.isDisjoint(with: ["image", "command", "args", "env", "envFrom"])

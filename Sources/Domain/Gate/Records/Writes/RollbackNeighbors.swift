@@ -12,10 +12,12 @@ package enum RollbackNeighbors {
         kind == .configMap || kind.rawValue == "ServiceAccount"
     }
 
-    /// A pod or a Job that has a controller follows that one.
+    /// A pod or a Job follows its controller, if that is checked too. An operator's own kind is not.
     private static func isIndependentAndActive(_ workload: JSONValue) -> Bool {
         let status: JSONValue? = workload["status"]
-        return !workload.owners.contains(where: \.isController) && !PodView(workload).isFinished
+        let owner: TargetKind? = WorkloadState.controller(in: workload[path: "metadata", "ownerReferences"])?.kind
+        let isOfDeployment: Bool = owner?.name == "ReplicaSet" && PodView(workload).label("pod-template-hash") != nil
+        return !isOfDeployment && owner.map(userKinds.contains) != true && !PodView(workload).isFinished
             && !status.hasCondition("Complete") && !status.hasCondition("Failed")
     }
 
