@@ -57,6 +57,9 @@ struct LongListTests {
             }
             try await change(ApprovingFixture.task("x"))
             #expect(watched.list.waiting.map(\.isForCaller) == [true])
+            try await watched.apply(.unreadable("forbidden"), of: AgentTask.kind, in: "closed", asking: session)
+            try await watched.apply(.listed([]), of: AgentTask.kind, in: "empty", asking: session)
+            #expect(watched.list.waiting.count == 1 && watched.list.unreadable == [AgentTask.kind: "forbidden"])
             var agent = AgentConfig.make("devops-assistant", in: "shop") { $0.spec.owner.onCall = "alice" }
             agent.status.admitted = agent.spec
             try await change(agent)
@@ -65,6 +68,24 @@ struct LongListTests {
             #expect(watched.list.waiting.isEmpty && watched.list.otherWaitingTasks == 1)
             try await watched.apply(.listed([]), of: AgentTask.kind, in: "shop", asking: session)
             #expect(watched.list.otherWaitingTasks == 0)
+        }
+    }
+
+    @Test("a namespace that refuses its list does not hide what waits in another")
+    func refusal() async throws {
+        try await withServer { server, session in
+            try await session.create(AgentTask.definition.json)
+            try await session.create(["apiVersion": "v1", "kind": "Namespace", "metadata": ["name": "shop"]])
+            let shop = session.inNamespace("shop")
+            try await shop.create(AgentTask.make("x", in: "shop", agent: "bot", changes: [.scale("h100", to: 6)]).json)
+            _ = try await shop.client.mergePatch(
+                AgentTask.kind, namespace: "shop", name: "x", patch: ["status": ["phase": "Planning"]],
+                subresource: "status")
+            let forbidden = Status(code: 403, reason: "Forbidden", message: "forbidden")
+            try server.inject(.init(verb: "list", plural: "agenttasks", effect: .answer(forbidden)))
+            let context = PendingContext(policies: ApprovingFixture.policies(), caller: ApprovingFixture.alice)
+            let list = try await session.pending(in: ["default", "shop"], context, as: .text)
+            #expect(list.otherWaitingTasks == 1 && list.unreadable[AgentTask.kind] != nil)
         }
     }
 }

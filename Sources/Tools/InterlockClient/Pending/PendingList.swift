@@ -14,8 +14,10 @@ package struct PendingList: Sendable {
     }
 
     package private(set) var context: PendingContext
-    /// The kinds that the caller may not read, or that the cluster does not have, with the reason.
+    /// The kinds that the caller may not read in some namespace, or that the cluster does not have, with the reason.
     package internal(set) var unreadable: [ResourceKind: String] = [:]
+    /// Whether any list has succeeded.
+    package internal(set) var hasReadAny: Bool = false
     private let form: ListForm
     private var items: [Place: PendingItem] = [:]
     private var briefs: [Place: ObjectBrief] = [:]
@@ -64,18 +66,21 @@ package struct PendingList: Sendable {
 }
 
 extension ClusterSession {
-    /// Reads what waits in some namespaces. If one of them refuses a kind, the kind is unreadable.
+    /// Reads what waits in some namespaces. One that refuses a kind does not hide what waits in the others.
     package func pending(in namespaces: [String], _ context: PendingContext, as form: ListForm) async throws
         -> PendingList
     {
         var list = PendingList(context, as: form)
         for kind in PendingList.readingOrder {
-            do {
-                list = try await reduce(kind, in: namespaces, into: list) { list, item in
-                    try await list.add(ListedObject(item, kind: kind), asking: self)
+            for namespace in namespaces {
+                do {
+                    list = try await reduce(kind, in: [namespace], into: list) { list, item in
+                        try await list.add(ListedObject(item, kind: kind), asking: self)
+                    }
+                    list.hasReadAny = true
+                } catch {
+                    list.unreadable[kind] = try Self.reason(whyUnreadable: kind, error)
                 }
-            } catch {
-                list.unreadable[kind] = try Self.reason(whyUnreadable: kind, error)
             }
         }
         return list

@@ -18,6 +18,8 @@ package struct WatchedPendingList: Sendable {
     package private(set) var list: PendingList
     /// Those that concern the list. Whose approval counts depends on other objects and the time, so they are read again.
     private var objects: [ResourceKind: [ObjectKey: ListedObject]] = [:]
+    /// By namespace; nil for a list that has succeeded.
+    private var refusals: [ResourceKind: [String: String?]] = [:]
 
     package init(_ context: PendingContext, as form: ListForm) { list = PendingList(context, as: form) }
 
@@ -28,21 +30,26 @@ package struct WatchedPendingList: Sendable {
         let involved = list.context.involved
         switch update {
         case .listed(let all):
-            for key in objects[kind, default: [:]].keys where namespace.isEmpty || key.namespace == namespace {
-                remove(key, of: kind)
-            }
-            list.unreadable[kind] = nil
+            note(refusal: nil, of: kind, in: namespace)
             for object in all { try await add(object, asking: session) }
         case .changed(let object):
             remove(object.key, of: kind)
             try await add(object, asking: session)
         case .deleted(let key): remove(key, of: kind)
-        case .unreadable(let reason):
-            for key in objects[kind, default: [:]].keys { remove(key, of: kind) }
-            list.unreadable[kind] = reason
+        case .unreadable(let reason): note(refusal: reason, of: kind, in: namespace)
         case .tick: return try await askAgain(session)
         }
         if kind == AgentConfig.kind, list.context.involved != involved { try await askAgain(session) }
+    }
+
+    /// The answer to a list replaces all that was known of its kind in its namespace.
+    private mutating func note(refusal: String?, of kind: ResourceKind, in namespace: String) {
+        for key in objects[kind, default: [:]].keys where namespace.isEmpty || key.namespace == namespace {
+            remove(key, of: kind)
+        }
+        refusals[kind, default: [:]][namespace] = .some(refusal)
+        list.unreadable[kind] = refusals[kind]?.values.compactMap(\.self).min()
+        list.hasReadAny = refusals.values.contains { $0.values.contains(nil) }
     }
 
     private mutating func add(_ object: ListedObject, asking session: ClusterSession) async throws {

@@ -105,7 +105,7 @@ struct PendingCommand: AsyncParsableCommand {
     /// Throws if the caller may read nothing, and warns if they may not read everything.
     func reportUnreadable(_ list: PendingList) throws {
         let reasons = list.unreadable.sorted { $0.key.kind < $1.key.kind }.map(\.value)
-        if list.unreadable.count == PendingList.kinds.count { throw CommandExit.error(reasons[0]) }
+        if list.unreadable.count == PendingList.kinds.count, !list.hasReadAny { throw CommandExit.error(reasons[0]) }
         for reason in reasons { Terminal.writeError("interlock: warning: \(reason)") }
     }
 }
