@@ -11,6 +11,7 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
 from api import Failure, crashes
+from defaults import DefaultsStory
 from ends import EndStory
 from facts import FactsStory
 from grants import GrantStory
@@ -19,6 +20,7 @@ from plots import NAMED, find
 from pools import MovedJobStory
 from releases import ChartStory, ReleaseStory
 from rights import RightsStory
+from rollouts import RolloutStory
 from series import SeriesStory, outcomes, summary
 from theft import TheftStory
 from together import TogetherStory
@@ -44,6 +46,8 @@ def tell(world, name, not_before):
         "grant": GrantStory,
         "leftover": LeftoverStory,
         "series": SeriesStory,
+        "defaults": DefaultsStory,
+        "rollout": RolloutStory,
         "together": TogetherStory,
         "helm": ReleaseStory,
         "chart": ChartStory,

@@ -30,6 +30,8 @@ struct OwnerTree: Sendable {
     let branches: [WorkloadID: Branch]
     /// Sorted, because pools pay for the workloads that come first.
     let roots: [WorkloadID]
+    /// The unfinished ones.
+    let rollouts: [WorkloadID: RolloutProgress]
     /// Without those that have ended.
     let raised: [WorkloadID: RaisedWorkload]
     /// What its pods hold on the nodes of each pool.
@@ -46,6 +48,7 @@ struct OwnerTree: Sendable {
         self.namespace = namespace
         self.raised = raised
         branches = builder.branches
+        rollouts = builder.branches.compactMapValues { $0.shape?.rollout }
         roots = builder.branches.filter { $0.value.parent == nil }.keys.sorted()
         gpuUnitsOnPools = builder.branches.values.reduce(into: [:]) {
             $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +)

@@ -11,6 +11,8 @@ package struct WorkloadRecord: Sendable, Hashable {
     package private(set) var shape: WorkloadShape?
     /// When its deadline began to run.
     private(set) var startedAt: Timestamp?
+    /// The spec that the rollout in its shape is about.
+    private(set) var observedGeneration: Int64?
 
     /// An object whose own size is not estimated.
     package init(owner: WorkloadID?, labels: [String: String]) {
@@ -23,6 +25,8 @@ package struct WorkloadRecord: Sendable, Hashable {
         self.init(owner: object.state.controller, labels: object.labels.filter { keys.contains($0.key) })
         guard let found = kinds.shapes(of: object).after, found.mayCost else { return }
         shape = found.scaled(least: object.state.minReplicasAfter, most: object.mostReplicas)
+        shape?.rollout = object.observedRollout
+        observedGeneration = object.state.status?["observedGeneration"]?.integerValue
         startedAt = object.state.status?["startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
     }
 

@@ -16,6 +16,8 @@ package struct PodStop: Sendable, Hashable {
     var spec: JSONValue?
     /// Of the workload before it has that spec.
     var generation: Int64?
+    /// Set if the change starts or widens one, which the cache may not show yet.
+    var rollout: RolloutProgress?
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 

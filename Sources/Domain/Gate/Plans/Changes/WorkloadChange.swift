@@ -206,8 +206,7 @@ final class WorkloadChange: Sendable {
     /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
-        return most.after.pods > 0
-            ? (most.after.gpusOutside * change.surgePods + most.after.pods - 1) / most.after.pods : 0
+        return most.after.gpusOutside(ofPods: change.surgePods)
     }
 
     /// Why the cost of an increase is not known.

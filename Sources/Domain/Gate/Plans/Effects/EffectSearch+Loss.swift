@@ -170,6 +170,7 @@ extension PodStop {
             (uid, remaining) = (change.targetUID, 0)
         } else if change.through == nil {
             (spec, generation) = (change.after, change.state.generation)
+            rollout = change.widenedRollout
         } else if let least = change.state.minReplicasAfter {
             range = least...max(least, change.after?["replicas"].podCount ?? 0)
         }
@@ -187,9 +188,10 @@ extension ChangeRequest {
     ) {
         var (request, stops): (ChangeRequest, [PodStop]) = (self, [])
         for (index, change) in changes.enumerated()
-        where change.state.status != nil && policies.workloadKinds.mayRunPods(change.kind) {
+        where policies.workloadKinds.mayRunPods(change.kind) {
             request.changes[index].state.otherStops =
                 (change.state.otherStops + recent + stops).withoutRepetition
+            guard change.state.status != nil else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             if let stop = search.stop, !search.found.contains(where: { $0.effect.type == .workLost }) {
                 stops.append(stop)

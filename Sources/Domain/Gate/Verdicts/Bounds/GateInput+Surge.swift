@@ -2,10 +2,12 @@ import Findings
 import InterlockAPI
 
 extension GateInput {
-    /// The first GPU limit that the extra pods of a rollout exceed. They are usually gone within minutes, so that requires
-    /// approval and is no denial.
+    /// The first GPU limit that the extra pods of rollouts exceed, including the unfinished ones of other workloads. They are
+    /// usually gone within minutes, so that requires approval and is no denial.
     func surge(beyondLimitsOf policies: [CompiledPolicy]) -> Finding? {
-        let surging: [WorkloadChange] = workloads.changed.filter { $0.surgeGPUs > 0 }
+        let surging: [WorkloadChange] = workloads.changed.filter {
+            $0.surgeGPUs > 0 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
+        }
         for policy in surging.isEmpty ? [] : policies {
             let bounds: PolicyBounds? = policy.content.bounds
             let limits: [(Int?, BudgetDivision)] = [
@@ -14,18 +16,67 @@ extension GateInput {
             ]
             for case (let limit?, let division) in limits {
                 guard let scope = request.scope(division, of: policy) else { continue }
-                let extra: Int = surging.filter {
+                let own: [WorkloadChange] = surging.filter {
                     policy.counts($0.change, of: request)
                         && ($0.raises
                             || scope.counts(
                                 namespace: request.namespace, agent: $0.counted?.agent, task: $0.counted?.task))
-                }.reduce(0) { $0 + $1.surgeGPUs }
+                }
+                guard !own.isEmpty else { continue }
+                let extra: Int = own.reduce(gpusOfOtherRollouts(under: policy, in: scope)) { $0 + $1.surgeGPUs }
+                let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - $1.surgeGPUs }
                 guard extra > 0,
-                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after + Int128(extra) > limit
+                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after + Int128(uncounted) > limit
                 else { continue }
                 return .surgeExceedsGPUs(added: extra, limit: limit, policy: policy.name)
             }
         }
         return nil
     }
+
+    /// A total has a deleted pod both as a change and under its owner, and so already includes its replacement.
+    private func isCountedTwice(_ workload: WorkloadChange) -> Bool {
+        workload.change.isReplacedWhileStopping && workload.present == nil
+            && context.commitments.existing[request.namespace]?.workloads.pods[workload.change.target] != nil
+    }
+
+    /// What the unfinished rollouts of the workloads that the request does not change can still start.
+    private func gpusOfOtherRollouts(under policy: CompiledPolicy, in scope: SpendScope) -> Int {
+        let trees: [OwnerTree] = context.ownerTrees {
+            scope.isAbout($0) && policy.covers(namespace: $0, labels: workloads.labels($0, context))
+        }
+        var gpus: Int = 0
+        for tree in trees {
+            for (id, rollout) in otherRollouts(in: tree) {
+                guard let branch = tree.branches[id], policy.selects(branch.labels ?? [:]),
+                    scope.counts(namespace: tree.namespace, agent: tree.raised[id]?.agent, task: tree.raised[id]?.task)
+                else { continue }
+                let most: Int = branch.shape?.replicas?.most ?? rollout.replicas
+                let pods: Int = rollout.peak(scaledTo: most) - max(most, (tree.rollouts[id] ?? rollout).existing)
+                gpus += WorkloadSize(
+                    of: branch.shape, in: tree.namespace, PoolRoom(context.commitments), prices: context.prices
+                )
+                .gpusOutside(ofPods: max(0, pods))
+            }
+        }
+        return gpus
+    }
+
+    private func otherRollouts(in tree: OwnerTree) -> [WorkloadID: RolloutProgress] {
+        var rollouts: [WorkloadID: RolloutProgress] = tree.rollouts
+        guard tree.namespace == request.namespace else { return rollouts }
+        for stop in request.changes.flatMap(\.state.otherStops) {
+            guard let rollout = stop.rollout else { continue }
+            let id = WorkloadID(rollout.kind, stop.name)
+            let seen: Int64? = context.commitments.existing[tree.namespace]?.workloads.objects[id]?.observedGeneration
+            if seen ?? 0 <= stop.generation ?? 0 { rollouts[id] = rollout }
+        }
+        for change in request.changes { rollouts[WorkloadID(change.kind, change.target)] = nil }
+        return rollouts
+    }
+}
+
+extension WorkloadSize {
+    /// Of so many of its pods.
+    func gpusOutside(ofPods count: Int) -> Int { pods > 0 ? (gpusOutside * count + pods - 1) / pods : 0 }
 }
