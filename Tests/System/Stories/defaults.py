@@ -53,7 +53,7 @@ class DefaultsStory(GrantStory):
         for gpus in 1, 2:
             pod = self.pod_of(server, gpus - 1)
             self.set_default(gpus)
-            self.refused(lambda: self.restart(self.agent, server), "USD per hour")
+            self.refused(lambda: self.restart(self.agent, server), f"{2 * gpus - 2} → {2 * gpus} GPUs")
             self.refused(lambda pod=pod: self.agent.delete(pod), "USD per hour")
             self.restart(self.admin, server)
         pod = self.pod_of(server, 2)

@@ -14,12 +14,15 @@ package struct ContainerDefaults: Sendable, Hashable {
     /// Whether pods of the change's target are older than these defaults, so that their replacements get more devices.
     package var isNew: Bool = false
 
+    /// The least that those pods have got.
+    private var earlierLimits: [String: JSONValue] = [:]
+
     package var hasDevices: Bool { !limits.isEmpty }
 
     /// What the running pods have certainly got.
     var ofRunningPods: ContainerDefaults {
         var earlier: ContainerDefaults = self
-        if isNew { earlier.limits = [:] }
+        if isNew { earlier.limits = earlierLimits }
         return earlier
     }
 
@@ -51,9 +54,15 @@ package struct ContainerDefaults: Sendable, Hashable {
 
     /// Notes whether a replacement of one of these pods would get more than it has.
     package mutating func compare(with pods: [PodView]) {
-        isNew = pods.contains { pod in
-            let present: [String: Int] = PodDevices(pod: pod.spec).resources
-            return PodDevices(pod: added(to: Self.withoutDefaults(pod))).resources.contains { $1 > present[$0] ?? 0 }
+        let containers: [(JSONValue, JSONValue)] = pods.flatMap {
+            zip($0.containerSpecs, PodView(["spec": Self.withoutDefaults($0)]).containerSpecs)
+        }
+        for (name, value) in limits {
+            let least: Int = containers.filter { $1[path: "resources", "limits", name] == nil }
+                .map { PodDevices.amount($0.0[path: "resources", "limits", name] ?? 0) }.reduce(
+                    PodDevices.amount(value), min)
+            earlierLimits[name] = least.json
+            if least < PodDevices.amount(value) { isNew = true }
         }
     }
 
