@@ -74,7 +74,7 @@ struct LongListTests {
     @Test("a namespace that refuses its list does not hide what waits in another")
     func refusal() async throws {
         try await withServer { server, session in
-            try await session.create(AgentTask.definition.json)
+            try await session.create(CustomResourceDefinition.object(for: AgentTask.self))
             try await session.create(["apiVersion": "v1", "kind": "Namespace", "metadata": ["name": "shop"]])
             let shop = session.inNamespace("shop")
             try await shop.create(AgentTask.make("x", in: "shop", agent: "bot", changes: [.scale("h100", to: 6)]).json)

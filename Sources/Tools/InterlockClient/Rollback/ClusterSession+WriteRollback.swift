@@ -72,6 +72,7 @@ extension ClusterSession {
         }
         let removesKeys: Bool = write.kind == .configMap && RollbackNeighbors.removesKeys(step.reversal)
         if removesKeys || (step.deletesObject && RollbackNeighbors.canBeUsed(write.kind)) {
+            var stalled: Set<String> = []
             for kind in RollbackNeighbors.userKinds where step.obstacle == nil {
                 guard let objects = try await list(kind) else {
                     step.obstacle = "you cannot list \(kind.usualPlural), so it is unknown whether one still needs it"
@@ -79,8 +80,13 @@ extension ClusterSession {
                 }
                 for object in objects.compactMap({ steps.result(for: $0) }) {
                     let user: String = "\(kind.name) \(PodView(object).name)"
-                    if step.deletesObject, RollbackNeighbors.uses(write, object) { step.obstacle = "\(user) needs it" }
-                    for path in RollbackNeighbors.keys(removedBy: step.reversal, from: write.name, neededBy: object) {
+                    if RollbackNeighbors.mayKeepPods(object, of: kind) { stalled.insert(user) }
+                    if step.deletesObject, RollbackNeighbors.uses(write, object, stalled: stalled) {
+                        step.obstacle = "\(user) needs it"
+                    }
+                    for path in RollbackNeighbors.keys(
+                        removedBy: step.reversal, from: write.name, neededBy: object, stalled: stalled)
+                    {
                         step.needed[path] = user
                     }
                 }
@@ -128,8 +134,8 @@ extension ClusterSession {
 
     private func replaceStuckPods(of step: WriteRollback) async throws {
         guard step.changesObject, !step.stuckPods.isEmpty, let kind = step.kind else { return }
-        // Until its controller has seen the restored template, a StatefulSet would create the same pod again.
-        if step.writes[0].kind == .statefulSet {
+        // Until its controller has seen the restored template, a workload would create the same pod again.
+        if step.writes[0].kind != .configMap {
             _ = try await wait(for: kind, namespace: step.namespace, name: step.writes[0].name, limit: .seconds(10)) {
                 $0?[path: "status", "observedGeneration"] == $0?[path: "metadata", "generation"]
             }

@@ -77,6 +77,9 @@ package struct WriteRollback: Sendable {
         if changesTemplate, reversal.after?[path: "spec", "strategy", "type"] == "Recreate" {
             notes.append("Its strategy is Recreate, so all its pods stop before their replacements start.")
         }
+        if changesTemplate, reversal.after?[path: "spec", "updateStrategy", "type"] == "OnDelete" {
+            notes.append("Its strategy is OnDelete, so its ready pods keep the agent's values until you delete them.")
+        }
         if !unreadKinds.isEmpty {
             let kinds: String = unreadKinds.map(\.usualPlural).inWords
             notes.append("You cannot list \(kinds), so it is unknown whether this cuts off traffic.")

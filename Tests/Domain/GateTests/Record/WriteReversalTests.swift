@@ -311,4 +311,41 @@ struct WriteReversalTests {
         ]
         #expect(RollbackNeighbors.uses(write, workload) == isNeeded)
     }
+
+    @Test("a key that is mounted with subPath stays", arguments: ["data", "binaryData"])
+    func mountedKey(field: String) throws {
+        var life = Life(live: WriteWorld.object("ConfigMap", ["data": ["MODE": "a"]]))
+        try life.write(life.live.merging(patch: .object([field: ["file": "eA==", "unused": "eA=="]])))
+        let workload = WriteWorld.web(
+            container: ["volumeMounts": [["name": "v", "subPath": "file"]]],
+            ["spec": ["template": ["spec": ["volumes": [["name": "v", "configMap": ["name": "web"]]]]]]])
+        let reversal = WriteReversal(of: life.writes, live: life.live, holders: Self.holders)
+        let paths = RollbackNeighbors.keys(removedBy: reversal, from: "web", neededBy: workload)
+        try #require(paths == ["/\(field)/file"])
+        let kept = WriteReversal(
+            of: life.writes, live: life.live, holders: Self.holders, needed: [paths[0]: "Deployment web"])
+        #expect(kept.action == .restore(.object([field: ["unused": .null]])))
+    }
+
+    @Test(
+        "a serving pod needs its ConfigMap while its rollout is paused or stuck",
+        arguments: [(false, 2, false), (true, 2, true), (false, 3, true)])
+    func servingPod(isPaused: Bool, pods: Int, isNeeded: Bool) {
+        var write = RecordedWrite()
+        write.name = "settings"
+        let web = WriteWorld.web(
+            replicas: 2, ["spec": ["paused": isPaused.json], "status": ["replicas": pods.json, "updatedReplicas": 2]])
+        let pod = WriteWatchTests.old.merging(patch: ["spec": ["volumes": [["configMap": ["name": "settings"]]]]])
+        let isStalled = RollbackNeighbors.mayKeepPods(web, of: TargetKind(group: "apps", name: "Deployment"))
+        #expect(RollbackNeighbors.uses(write, pod, stalled: isStalled ? ["Deployment web"] : []) == isNeeded)
+    }
+
+    @Test("the failing pods of a DaemonSet are replaced only under OnDelete", arguments: ["OnDelete", "RollingUpdate"])
+    func onDelete(strategy: String) throws {
+        let patch: JSONValue = ["kind": "DaemonSet", "spec": ["updateStrategy": ["type": strategy.json]]]
+        var life = Life(live: WriteWorld.web(patch))
+        try life.write(WriteWorld.web(container: ["image": "web:bad"], patch))
+        let reversal = WriteReversal(of: life.writes, live: life.live, holders: Self.holders)
+        #expect(RollbackNeighbors.leavesPods(reversal, of: life.writes[0].kind) == (strategy == "OnDelete"))
+    }
 }

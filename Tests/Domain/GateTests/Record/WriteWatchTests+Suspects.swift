@@ -275,4 +275,18 @@ extension WriteWatchTests {
         shop.pass(90)
         #expect(shop.reports.map(\.regression.writes) == [[isMounted ? "w2" : "w3"]])
     }
+
+    @Test(
+        "a missing claim is reported within two minutes, and a full cluster is not",
+        arguments: [("persistentvolumeclaim \"typo\" not found", 1), ("Insufficient cpu", 0)])
+    func missingClaim(message: String, reports: Int) {
+        var shop = Shop()
+        shop.write(["volumeMounts": [["name": "data", "mountPath": "/data"]]])
+        let condition: JSONValue = ["type": "PodScheduled", "status": "False", "message": message.json]
+        shop.pods.append(
+            Self.pod(
+                [:], ["spec": ["nodeName": .null], "status": ["conditions": [condition], "containerStatuses": .null]]))
+        shop.pass(120)
+        #expect(shop.reports.count == reports)
+    }
 }

@@ -13,38 +13,63 @@ package enum RollbackNeighbors {
     }
 
     /// A pod or a Job follows its controller, if that is checked too. An operator's own kind is not.
-    private static func isIndependentAndActive(_ workload: JSONValue) -> Bool {
+    ///
+    /// - Parameter stalled: the titles of the workloads that `mayKeepPods`.
+    private static func isIndependentAndActive(_ workload: JSONValue, _ stalled: Set<String>) -> Bool {
+        let pod = PodView(workload)
+        if pod.isServing, let top = pod.workload, stalled.contains("\(top.kind) \(top.name)") { return true }
         let status: JSONValue? = workload["status"]
         let owner: TargetKind? = WorkloadState.controller(in: workload[path: "metadata", "ownerReferences"])?.kind
-        let isOfDeployment: Bool = owner?.name == "ReplicaSet" && PodView(workload).label("pod-template-hash") != nil
-        return !isOfDeployment && owner.map(userKinds.contains) != true && !PodView(workload).isFinished
+        let isOfDeployment: Bool = owner?.name == "ReplicaSet" && pod.label("pod-template-hash") != nil
+        return !isOfDeployment && owner.map(userKinds.contains) != true && !pod.isFinished
             && !status.hasCondition("Complete") && !status.hasCondition("Failed")
     }
 
+    /// Whether the pods that serve now can outlast the restored template, as in a paused or stuck rollout.
+    package static func mayKeepPods(_ workload: JSONValue, of kind: TargetKind) -> Bool {
+        guard WorkloadReading.kinds.contains(kind) else { return false }
+        let reading = WorkloadReading(kind, workload)
+        let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: reading.desired)
+        return !strategy.replacesPods || strategy.partition > 0
+            || reading.updated < workload[path: "status", "replicas"].podCount ?? reading.desired
+    }
+
     /// The paths of the keys that the rollback would remove from a ConfigMap, and that a workload names.
-    package static func keys(removedBy reversal: WriteReversal, from name: String, neededBy workload: JSONValue)
+    package static func keys(
+        removedBy reversal: WriteReversal, from name: String, neededBy workload: JSONValue, stalled: Set<String> = []
+    )
         -> [String]
     {
         func keys(in value: JSONValue?) -> [JSONValue] {
             if let elements = value?.arrayValue { return elements.flatMap { keys(in: $0) } }
-            return (value?.objectValue ?? [:]).flatMap { field, member -> [JSONValue] in
-                guard ["configMap", "configMapKeyRef"].contains(field) else { return keys(in: member) }
-                let uses: [JSONValue] = member["name"] == .string(name) ? member["items"]?.arrayValue ?? [member] : []
-                return uses.compactMap { $0["key"] }
-            }
+            return mountedKeys(of: name, in: value)
+                + (value?.objectValue ?? [:]).flatMap { field, member -> [JSONValue] in
+                    guard ["configMap", "configMapKeyRef"].contains(field) else { return keys(in: member) }
+                    let uses: [JSONValue] =
+                        member["name"] == .string(name) ? member["items"]?.arrayValue ?? [member] : []
+                    return uses.compactMap { $0["key"] }
+                }
         }
-        guard isIndependentAndActive(workload) else { return [] }
-        return keys(in: workload["spec"]).compactMap(\.stringValue).filter { removes($0, reversal) }.map {
-            "/data/\($0)"
-        }
+        guard isIndependentAndActive(workload, stalled) else { return [] }
+        let named: [JSONValue] = keys(in: workload["spec"])
+        return removedKeys(reversal).filter { named.contains(.string($0.key)) }.map { "/\($0.field)/\($0.key)" }
     }
 
-    package static func removesKeys(_ reversal: WriteReversal) -> Bool {
-        (reversal.before?["data"]?.objectValue?.keys ?? []).contains { removes($0, reversal) }
+    /// The keys that a PodSpec mounts with `subPath`.
+    private static func mountedKeys(of name: String, in pod: JSONValue?) -> [JSONValue] {
+        let volumes: [JSONValue?] = (pod?["volumes"]?.arrayValue ?? []).filter { EffectSearch.mentions(name, in: $0) }
+            .map { $0["name"] }
+        return PodView(["spec": pod ?? [:]]).containerSpecs.flatMap { $0["volumeMounts"]?.arrayValue ?? [] }
+            .filter { volumes.contains($0["name"]) }.compactMap { $0["subPath"] }
     }
 
-    private static func removes(_ key: String, _ reversal: WriteReversal) -> Bool {
-        reversal.before?["data"]?[key] != nil && reversal.after != nil && reversal.after?["data"]?[key] == nil
+    package static func removesKeys(_ reversal: WriteReversal) -> Bool { !removedKeys(reversal).isEmpty }
+
+    private static func removedKeys(_ reversal: WriteReversal) -> [(field: String, key: String)] {
+        guard let after = reversal.after else { return [] }
+        return ["data", "binaryData"].flatMap { field in
+            (reversal.before?[field]?.objectValue?.keys ?? []).filter { after[field]?[$0] == nil }.map { (field, $0) }
+        }
     }
 
     /// The ConfigMaps that the object would read again.
@@ -68,8 +93,8 @@ package enum RollbackNeighbors {
     }
 
     /// Whether a workload needs an object.
-    package static func uses(_ write: RecordedWrite, _ workload: JSONValue) -> Bool {
-        guard isIndependentAndActive(workload) else { return false }
+    package static func uses(_ write: RecordedWrite, _ workload: JSONValue, stalled: Set<String> = []) -> Bool {
+        guard isIndependentAndActive(workload, stalled) else { return false }
         if write.kind == .configMap { return EffectSearch.mentions(write.name, in: workload["spec"]) }
         return [PodView(workload), PodView.template(in: workload["spec"])].contains {
             $0.spec["serviceAccountName"] == .string(write.name)
@@ -77,11 +102,12 @@ package enum RollbackNeighbors {
     }
 
     /// Whether restoring the object leaves failing pods in place. A StatefulSet waits for its unready pod before it continues
-    /// any rollout, and nothing restarts a pod for a ConfigMap.
+    /// any rollout, and nothing restarts a pod for a ConfigMap, or under the strategy OnDelete.
     package static func leavesPods(_ reversal: WriteReversal, of kind: TargetKind) -> Bool {
         guard case .restore(let patch) = reversal.action else { return false }
-        return kind == .configMap
-            ? patch["data"] != nil : kind == .statefulSet && patch[path: "spec", "template"] != nil
+        if kind == .configMap { return patch["data"] != nil || patch["binaryData"] != nil }
+        return patch[path: "spec", "template"] != nil
+            && (kind == .statefulSet || reversal.after?[path: "spec", "updateStrategy", "type"] == "OnDelete")
     }
 
     /// Whether a pod is not ready, started with the values of the writes, and has a controller that will replace it.

@@ -63,9 +63,10 @@ struct PassedWritesCard {
 
     private var rollbackLink: HTML {
         guard let agent = passed.filter.agent, !passed.entries.isEmpty else { return "" }
-        let query: [String: String] = [
+        var query: [String: String] = [
             "agent": agent, "object": address["object"] ?? "", "from": passed.filter.since.withoutFraction.description,
         ]
+        query["namespace"] = address["namespace"]
         return ConsoleParts.link("Roll back these writes…", to: PageAddress(WriteRollbackPage.path, query: query).text)
     }
 
