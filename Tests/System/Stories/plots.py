@@ -62,6 +62,7 @@ NAMED = {
     **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
     **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
     **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
+    **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -40,12 +40,27 @@ class RolloutStory(Team):
             self.waits(lambda item=item: self.agent.patch(item, {"spec": {"replicas": 3}}))
         self.waits(lambda: self.set_image(self.agent, second))
 
-    def autoscaled_rollout(self):
-        item = self.server("chat", 2)
+    def autoscale(self, most):
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
-        spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 6}
+        spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": most}
         self.admin.create(make("HorizontalPodAutoscaler", "chat", self.name, spec=spec))
+
+    def autoscaled_rollout(self, most=6, grace=1):
+        item = self.server("chat", 2, grace)
+        self.autoscale(most)
         self.waits(lambda: self.set_image(self.agent, item))
+
+    def autoscaled_grace(self):
+        self.autoscaled_rollout(most=4, grace=35)
+
+    def paused_surge(self):
+        item, single = self.server("chat", 2), self.server("single", 1)
+        self.autoscale(4)
+        self.set_image(self.agent, item)
+        until("the rollout is stuck", lambda: self.status(item)["replicas"] == 3)
+        paused = self.admin.patch(item, {"spec": {"paused": True}})["metadata"]["generation"]
+        until("it is paused", lambda: self.status(item)["observedGeneration"] == paused)
+        self.waits(lambda: self.agent.patch(single, {"spec": {"replicas": 2}}))
 
     def full_undo(self):
         item, single = self.server("chat", 4), self.server("single", 1)

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// The unfinished pods of one namespace under their owners, each priced by its node.
@@ -48,7 +49,7 @@ struct OwnerTree: Sendable {
         self.namespace = namespace
         self.raised = raised
         branches = builder.branches
-        rollouts = builder.branches.compactMapValues { $0.shape?.rollout }
+        rollouts = builder.branches.compactMapValues(builder.rollout)
         roots = builder.branches.filter { $0.value.parent == nil }.keys.sorted()
         gpuUnitsOnPools = builder.branches.values.reduce(into: [:]) {
             $0.merge($1.gpuUnitsOnPools, uniquingKeysWith: +)
@@ -146,6 +147,18 @@ private struct Builder {
             branch.startedAt = workloads.objects[id]?.startedAt
             branches[id] = branch
         }
+    }
+
+    /// The old pods can have a longer grace period than the new template.
+    func rollout(of branch: OwnerTree.Branch) -> RolloutProgress? {
+        guard var rollout = branch.shape?.rollout else { return nil }
+        let pods: [OwnerTree.Pods] = branch.children.flatMap { branches[$0]?.pods ?? [] }
+        if rollout.kind == .deployment, rollout.spec[path: "strategy", "type"] != "Recreate",
+            pods.contains(where: { $0.template.set.requests.graceSeconds > LeavingPods.briefGrace })
+        {
+            rollout.keepsOldPods = true
+        }
+        return rollout
     }
 
     /// Creates it and its owners if necessary.

@@ -10,8 +10,8 @@ struct RolloutProgress: Sendable, Hashable {
     let replicas: Int
     /// The pods that are not terminating, and those that will have to be replaced.
     let existing: Int
-    let outdated: Int
-    let keepsOldPods: Bool
+    var outdated: Int
+    var keepsOldPods: Bool
     /// A return to a revision that still runs is a repair. It must not wait for a moment's overlap, or for an autoscaler's choice.
     var isUndo: Bool = false
 
@@ -20,7 +20,9 @@ struct RolloutProgress: Sendable, Hashable {
         let strategy = RolloutStrategy(of: kind, spec, replicas: replicas)
         let step: Int = strategy.surge + (isUndo ? 0 : strategy.overlap)
         let extra: Int = max(strategy.surge, keepsOldPods ? outdated : min(outdated, step))
-        let scaled: Int = isUndo ? 0 : most + min(most, RolloutStrategy(of: kind, spec, replicas: most).surge)
+        let surge: Int = RolloutStrategy(of: kind, spec, replicas: most).surge
+        let stopping: Int = keepsOldPods && outdated > 0 ? outdated + most - replicas : 0
+        let scaled: Int = isUndo ? 0 : most + min(most, max(surge, stopping))
         return max(scaled, replicas + min(extra, max(replicas, existing)))
     }
 }
@@ -36,8 +38,10 @@ extension TargetChange {
     /// The rollout that the status of an unchanged object shows.
     var observedRollout: RolloutProgress? {
         let replicas: Int = after?["replicas"].podCount ?? existingPods
-        return RolloutStrategy(of: kind, after, replicas: replicas).replacesPods
-            ? rollout(at: replicas, adding: 0, updated: updatedPods) : nil
+        var progress: RolloutProgress? = rollout(at: replicas, adding: 0, updated: updatedPods)
+        // A paused Deployment replaces nothing, but keeps its surge when it is scaled.
+        if !RolloutStrategy(of: kind, after, replicas: replicas).replacesPods { progress?.outdated = 0 }
+        return progress
     }
 
     /// The rollout after the change, if the change starts it or lets it have more pods.
@@ -91,8 +95,12 @@ extension TargetChange {
 
     /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.
     var keepsOldPods: Bool {
-        kind == .deployment && after?[path: "strategy", "type"] != "Recreate"
-            && PodView.template(in: before).spec["terminationGracePeriodSeconds"].podCount ?? 0 > LeavingPods.briefGrace
+        guard kind == .deployment, after?[path: "strategy", "type"] != "Recreate" else { return false }
+        var pods: [PodView] = [PodView.template(in: before)]
+        if case .found(let found)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) {
+            pods += found.map(PodView.init).filter(\.isActive)
+        }
+        return pods.contains { $0.spec["terminationGracePeriodSeconds"].podCount ?? 0 > LeavingPods.briefGrace }
     }
 
     /// The same for the deletion of one pod. Only a StatefulSet and a DaemonSet wait until it is gone.

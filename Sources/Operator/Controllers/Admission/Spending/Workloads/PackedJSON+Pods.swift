@@ -18,7 +18,9 @@ extension PackedJSON {
         guard !PodDevices(pod: .object(needed), annotations: annotations).isEmpty,
             !PodDevices.reservationNamespaces.contains(namespace)
         else { return nil }
-        for field in ["nodeSelector", "resources"] { needed[field] = spec[field]?.value }
+        for field in ["nodeSelector", "resources", "terminationGracePeriodSeconds"] {
+            needed[field] = spec[field]?.value
+        }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
         let mayNeedNode: Bool = nodeOfPod == nil || string(at: "metadata", "deletionTimestamp") != nil
         for field in ["tolerations", "affinity", "topologySpreadConstraints"] where mayNeedNode {
