@@ -72,7 +72,6 @@ extension ClusterSession {
         }
         let removesKeys: Bool = write.kind == .configMap && RollbackNeighbors.removesKeys(step.reversal)
         if removesKeys || (step.deletesObject && RollbackNeighbors.canBeUsed(write.kind)) {
-            var stalled: Set<String> = []
             for kind in RollbackNeighbors.userKinds where step.obstacle == nil {
                 guard let objects = try await list(kind) else {
                     step.obstacle = "you cannot list \(kind.usualPlural), so it is unknown whether one still needs it"
@@ -80,14 +79,13 @@ extension ClusterSession {
                 }
                 for object in objects.compactMap({ steps.result(for: $0) }) {
                     let user: String = "\(kind.name) \(PodView(object).name)"
-                    if RollbackNeighbors.mayKeepPods(object, of: kind) { stalled.insert(user) }
-                    if step.deletesObject, RollbackNeighbors.uses(write, object, stalled: stalled) {
+                    if step.deletesObject, RollbackNeighbors.uses(write, object) {
                         step.obstacle = "\(user) needs it"
                     }
                     for path in RollbackNeighbors.keys(
-                        removedBy: step.reversal, from: write.name, neededBy: object, stalled: stalled)
+                        removedBy: step.reversal, from: write.name, neededBy: object)
                     {
-                        step.needed[path] = user
+                        step.needed[path] = step.needed[path] ?? user
                     }
                 }
             }
@@ -100,12 +98,13 @@ extension ClusterSession {
         if let name = RollbackNeighbors.secrets(restoredBy: step.reversal).first(where: step.changedSecrets.contains) {
             step.obstacle = "it would need the earlier content of the Secret \(name), which cannot be restored"
         }
-        guard case .restore = step.action else { return step }
+        guard step.changesObject else { return step }
         if RollbackNeighbors.leavesPods(step.reversal, of: write.kind) {
             let pods: [PodView]? = try await list(.pod)?.map(PodView.init)
             step.stuckPods = (pods ?? []).filter { RollbackNeighbors.isStuck($0, after: step.writes) }
             step.hasUnknownPods = pods == nil
         }
+        guard case .restore = step.action else { return step }
         // Only the mix with someone else's change can be invalid. Any other error shows when the step is written.
         do throws(APIError) { try await self.write(step, isDryRun: true) } catch {
             if let status = error.status, status.code == 422 {

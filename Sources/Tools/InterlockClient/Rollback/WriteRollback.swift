@@ -69,6 +69,9 @@ package struct WriteRollback: Sendable {
         if let withLaterWrites, !reversal.remainders.isEmpty {
             notes = ["An agent wrote these fields again. To roll that back too, run:", "interlock \(withLaterWrites)"]
         }
+        if ([obstacle ?? ""] + needed.values).contains(where: { $0.hasPrefix("Pod ") }) {
+            notes.append("Repeat the rollback when that pod has been replaced.")
+        }
         guard changesObject else { return notes }
         if !stuckPods.isEmpty {
             let names: String = stuckPods.map(\.name).inWords

@@ -327,17 +327,13 @@ struct WriteReversalTests {
         #expect(kept.action == .restore(.object([field: ["unused": .null]])))
     }
 
-    @Test(
-        "a serving pod needs its ConfigMap while its rollout is paused or stuck",
-        arguments: [(false, 2, false), (true, 2, true), (false, 3, true)])
-    func servingPod(isPaused: Bool, pods: Int, isNeeded: Bool) {
+    @Test("a serving pod needs its ConfigMap, unless that is optional", arguments: [true, false], [true, false])
+    func servingPod(isReady: Bool, isOptional: Bool) {
         var write = RecordedWrite()
         write.name = "settings"
-        let web = WriteWorld.web(
-            replicas: 2, ["spec": ["paused": isPaused.json], "status": ["replicas": pods.json, "updatedReplicas": 2]])
-        let pod = WriteWatchTests.old.merging(patch: ["spec": ["volumes": [["configMap": ["name": "settings"]]]]])
-        let isStalled = RollbackNeighbors.mayKeepPods(web, of: TargetKind(group: "apps", name: "Deployment"))
-        #expect(RollbackNeighbors.uses(write, pod, stalled: isStalled ? ["Deployment web"] : []) == isNeeded)
+        let volume: JSONValue = ["configMap": ["name": "settings", "optional": isOptional.json]]
+        let pod = WriteWatchTests.pod(ready: isReady ? 1 : nil, [:], ["spec": ["volumes": [volume]]])
+        #expect(RollbackNeighbors.uses(write, pod) == (isReady && !isOptional))
     }
 
     @Test("the failing pods of a DaemonSet are replaced only under OnDelete", arguments: ["OnDelete", "RollingUpdate"])

@@ -289,4 +289,15 @@ extension WriteWatchTests {
         shop.pass(120)
         #expect(shop.reports.count == reports)
     }
+
+    @Test("a new ConfigMap that a workload already reads is a suspect")
+    func newConfigMap() {
+        var shop = Shop()
+        shop.write(
+            from: nil, to: WriteWorld.object("ConfigMap", ["metadata": ["name": "settings"], "data": ["mode": "a"]]))
+        shop.restart()
+        shop.pods.append(Self.pod(Self.crashed(at: 5)))
+        shop.pass(120)
+        #expect(shop.reports.map(\.regression.writes) == [["w2", "w1"]])
+    }
 }

@@ -30,11 +30,11 @@ extension WriteObservation {
         workloads = [workload]
     }
 
-    /// For a new workload. It has no earlier state, so its pods cannot regress.
+    /// For a new workload. It has no earlier state, so its pods cannot regress. A new ConfigMap can already have readers.
     init?(creating object: JSONValue, kind: TargetKind) {
-        guard WorkloadReading.kinds.contains(kind) else { return nil }
+        guard WorkloadReading.kinds.contains(kind) || kind == .configMap else { return nil }
         self.init()
-        workloads = [WorkloadReading(kind, object).baseline]
+        if kind != .configMap { workloads = [WorkloadReading(kind, object).baseline] }
     }
 
     /// For a deletion, which can be the first step of a change: a workload or a Service is created again, or a pod with a new ConfigMap.

@@ -133,7 +133,9 @@ package struct WriteWatch: Sendable {
             let isCurrent: Bool =
                 reading.template == own.last?.baseline(of: title)?.template
                 || now - (own.last?.at ?? now) >= Self.confirmation
-            if reading.isRolledOut, isCurrent, failingSince[title] == nil { rolledOutAt[title] = now }
+            if reading.isRolledOut, reading.ready > 0, isCurrent, failingSince[title] == nil {
+                rolledOutAt[title] = now
+            }
             let failure = WorkloadFailure(
                 of: reading, after: own, among: all, services: services, wasFailing: failingSince[title] != nil,
                 rolledOutAt: rolledOutAt[title], at: now)
@@ -235,7 +237,8 @@ package struct WriteWatch: Sendable {
         let mayRegress: Bool = unsettled.contains { ($0.failing == 0 && $0.ready > 0) || failingSince[$0.title] != nil }
         guard !mayRegress || now >= write.at + WriteObservation.longestTime else { return }
         let before: String =
-            write.verb == .create ? "; it is new" : first.failing > 0 ? "; it was not fully ready before the write" : ""
+            write.verb == .create && write.kind != .configMap
+            ? "; it is new" : first.failing > 0 ? "; it was not fully ready before the write" : ""
         conclude(write, .notReady, "\(first.title) has \(readings[first.title]?.readiness ?? "changed")\(before)")
     }
 

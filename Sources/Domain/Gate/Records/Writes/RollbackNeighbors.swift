@@ -13,11 +13,10 @@ package enum RollbackNeighbors {
     }
 
     /// A pod or a Job follows its controller, if that is checked too. An operator's own kind is not.
-    ///
-    /// - Parameter stalled: the titles of the workloads that `mayKeepPods`.
-    private static func isIndependentAndActive(_ workload: JSONValue, _ stalled: Set<String>) -> Bool {
+    /// A serving pod counts by itself, because the rollout that would replace it can stall.
+    private static func isIndependentAndActive(_ workload: JSONValue) -> Bool {
         let pod = PodView(workload)
-        if pod.isServing, let top = pod.workload, stalled.contains("\(top.kind) \(top.name)") { return true }
+        if pod.isServing, pod.spec["containers"] != nil { return true }
         let status: JSONValue? = workload["status"]
         let owner: TargetKind? = WorkloadState.controller(in: workload[path: "metadata", "ownerReferences"])?.kind
         let isOfDeployment: Bool = owner?.name == "ReplicaSet" && pod.label("pod-template-hash") != nil
@@ -25,18 +24,17 @@ package enum RollbackNeighbors {
             && !status.hasCondition("Complete") && !status.hasCondition("Failed")
     }
 
-    /// Whether the pods that serve now can outlast the restored template, as in a paused or stuck rollout.
-    package static func mayKeepPods(_ workload: JSONValue, of kind: TargetKind) -> Bool {
-        guard WorkloadReading.kinds.contains(kind) else { return false }
-        let reading = WorkloadReading(kind, workload)
-        let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: reading.desired)
-        return !strategy.replacesPods || strategy.partition > 0
-            || reading.updated < workload[path: "status", "replicas"].podCount ?? reading.desired
+    /// A spec without its optional references, which pods can do without.
+    private static func required(in value: JSONValue?) -> JSONValue {
+        if let elements = value?.arrayValue { return .array(elements.map { required(in: $0) }) }
+        guard let members = value?.objectValue else { return value ?? .null }
+        return members["optional"] == true
+            ? .null : .object(JSONObject(members.map { ($0.key, required(in: $0.value)) }))
     }
 
     /// The paths of the keys that the rollback would remove from a ConfigMap, and that a workload names.
     package static func keys(
-        removedBy reversal: WriteReversal, from name: String, neededBy workload: JSONValue, stalled: Set<String> = []
+        removedBy reversal: WriteReversal, from name: String, neededBy workload: JSONValue
     )
         -> [String]
     {
@@ -50,8 +48,8 @@ package enum RollbackNeighbors {
                     return uses.compactMap { $0["key"] }
                 }
         }
-        guard isIndependentAndActive(workload, stalled) else { return [] }
-        let named: [JSONValue] = keys(in: workload["spec"])
+        guard isIndependentAndActive(workload) else { return [] }
+        let named: [JSONValue] = keys(in: required(in: workload["spec"]))
         return removedKeys(reversal).filter { named.contains(.string($0.key)) }.map { "/\($0.field)/\($0.key)" }
     }
 
@@ -93,9 +91,9 @@ package enum RollbackNeighbors {
     }
 
     /// Whether a workload needs an object.
-    package static func uses(_ write: RecordedWrite, _ workload: JSONValue, stalled: Set<String> = []) -> Bool {
-        guard isIndependentAndActive(workload, stalled) else { return false }
-        if write.kind == .configMap { return EffectSearch.mentions(write.name, in: workload["spec"]) }
+    package static func uses(_ write: RecordedWrite, _ workload: JSONValue) -> Bool {
+        guard isIndependentAndActive(workload) else { return false }
+        if write.kind == .configMap { return EffectSearch.mentions(write.name, in: required(in: workload["spec"])) }
         return [PodView(workload), PodView.template(in: workload["spec"])].contains {
             $0.spec["serviceAccountName"] == .string(write.name)
         }
@@ -104,7 +102,9 @@ package enum RollbackNeighbors {
     /// Whether restoring the object leaves failing pods in place. A StatefulSet waits for its unready pod before it continues
     /// any rollout, and nothing restarts a pod for a ConfigMap, or under the strategy OnDelete.
     package static func leavesPods(_ reversal: WriteReversal, of kind: TargetKind) -> Bool {
-        guard case .restore(let patch) = reversal.action else { return false }
+        guard case .restore(let patch) = reversal.action else {
+            return kind == .configMap && reversal.action == .delete
+        }
         if kind == .configMap { return patch["data"] != nil || patch["binaryData"] != nil }
         return patch[path: "spec", "template"] != nil
             && (kind == .statefulSet || reversal.after?[path: "spec", "updateStrategy", "type"] == "OnDelete")
