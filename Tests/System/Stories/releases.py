@@ -85,6 +85,19 @@ class ChartStory(ReleaseStory):
         super().__init__(world, name, plot)
         self.tell = getattr(self, plot.kind.replace("-", "_"))
 
+    def moved_gpus(self):
+        def save(*sizes):
+            self.save(*(self.workload("Deployment", name, size) for name, size in zip("ab", sizes, strict=True)))
+
+        save(3, 1)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 5}}})
+        until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
+        save(2, 2)
+        text = self.helm("upgrade", "web", self.chart)
+        require("exceed the limit of 5" in text, f"helm upgrade: {text}")
+        require(self.admin.get(make("Deployment", "a", self.name))["spec"]["replicas"] == 3, "it was refused halfway")
+
     def granted_release(self):
         grant = self.request("grant", grant={"duration": "1h", "gpus": 1, "budget": "100"})
         server = self.workload("Deployment", size=1)

@@ -52,7 +52,7 @@ extension GateInput {
                     scope.counts(namespace: tree.namespace, agent: tree.raised[id]?.agent, task: tree.raised[id]?.task)
                 else { continue }
                 let most: Int = branch.shape?.replicas?.most ?? rollout.replicas
-                let pods: Int = rollout.peak(scaledTo: most) - max(most, (tree.rollouts[id] ?? rollout).existing)
+                let pods: Int = rollout.peak(scaledTo: most) - max(most, presentPods(of: rollout, id, in: tree))
                 gpus += WorkloadSize(
                     of: branch.shape, in: tree.namespace, PoolRoom(context.commitments), prices: context.prices
                 )
@@ -60,6 +60,16 @@ extension GateInput {
             }
         }
         return gpus
+    }
+
+    /// The pods of its peak that the total has already. They are counted in the cache, because a status lags behind them.
+    private func presentPods(of rollout: RolloutProgress, _ id: WorkloadID, in tree: OwnerTree) -> Int {
+        let owners: Set<WorkloadID?> = Set([id] + (tree.branches[id]?.children ?? []))
+        // A status no longer has the pods that stop slowly, so those come on top of its peak.
+        let includesStopping: Bool = !rollout.keepsOldPods || rollout != tree.rollouts[id]
+        return context.commitments.existing[tree.namespace]?.workloads.pods.values.count {
+            $0.until == nil && owners.contains($0.owner) && (includesStopping || $0.stopsWithin == nil)
+        } ?? 0
     }
 
     private func otherRollouts(in tree: OwnerTree) -> [WorkloadID: RolloutProgress] {

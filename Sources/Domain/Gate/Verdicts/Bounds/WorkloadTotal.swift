@@ -12,6 +12,7 @@ struct WorkloadTotal {
     private(set) var problems: [String] = []
     /// Why it is not known what the request adds.
     private(set) var unknownIncrease: ChangeProblem?
+    private var keepsStoppedPods: Bool = false
 
     /// - Parameter request: nil for the total as it is.
     init(
@@ -32,6 +33,9 @@ struct WorkloadTotal {
         problems.sort()
         var sums = (before: sum, after: sum)
         if let request {
+            // Each write of a Helm command is judged again, while the pods that its earlier writes have stopped still count.
+            keepsStoppedPods =
+                request.changes.count { $0.direct != nil } > 1 && survey.changed.contains(where: \.raises)
             for workload in survey.changed where policy.counts(workload.change, of: request) {
                 add(workload, measure, for: scope, of: request, to: &sums, &granted)
             }
@@ -53,8 +57,8 @@ struct WorkloadTotal {
         _ workload: WorkloadChange, _ measure: Measure, for scope: SpendScope, of request: ChangeRequest,
         to sums: inout (before: WorkloadSum, after: WorkloadSum), _ granted: inout GrantSums
     ) {
-        let values = workload.counts(measure)
-        let gpus = workload.counts(.count(.gpus))
+        let values = workload.counts(measure, keepingPods: keepsStoppedPods)
+        let gpus = workload.counts(.count(.gpus), keepingPods: keepsStoppedPods)
         increase += values.increase
         // As with a pool, whoever scales up a workload pays for all of it from then on. See
         // `docs/contributing/decisions/0023`.
@@ -83,7 +87,8 @@ struct WorkloadTotal {
 
 extension WorkloadChange {
     /// What the workload counts before and after the change, with the pods that it has.
-    fileprivate func counts(_ measure: Measure) -> (before: Int128, after: Int128, increase: Int128) {
+    fileprivate func counts(_ measure: Measure, keepingPods: Bool) -> (before: Int128, after: Int128, increase: Int128)
+    {
         func value(_ size: WorkloadSize) -> Int128 { WorkloadAmount(size).value(of: measure) }
         let estimated = value(most.before)
         var (old, new) = (estimated, value(most.after))
@@ -102,9 +107,10 @@ extension WorkloadChange {
         // run on cheaper nodes than it has to assume.
         let level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
         // Stopping a schedule does not stop the runs that it has started.
-        let floor = isScheduled ? present.pods.value(of: measure) : 0
+        let floor = isScheduled || keepingPods ? present.pods.value(of: measure) : 0
         let before = max(0, old + level)
-        return (before, max(min(floor, before), new + level), new - old)
+        let after = max(min(floor, before), new + level)
+        return (before, after, keepingPods ? max(new - old, after - before) : new - old)
     }
 }
 
