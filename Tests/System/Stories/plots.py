@@ -63,13 +63,14 @@ NAMED = {
     **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
     **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
     **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
+    **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
     **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},
     **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume")},
     **{name: Plot("grant", name) for name in ("preview", "late-steps", "cpu-task", "kept-node")},
-    **{name: Plot("chart", name) for name in ("granted-release", "null-key", "long-names")},
+    **{name: Plot("chart", name) for name in ("granted-release", "null-key", "long-names", "moved-gpus")},
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "idle-connections")},
 }
 

@@ -1,7 +1,11 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
-from api import make, until
+from api import make, require, until
 from team import Team, patiently
+
+
+def image(tag):
+    return {"template": {"spec": {"containers": [{"name": "main", "image": f"example.com/model:{tag}"}]}}}
 
 
 class RolloutStory(Team):
@@ -17,16 +21,15 @@ class RolloutStory(Team):
     def tell(self):
         getattr(self, self.plot.kind.replace("-", "_"))()
 
-    def server(self, name, size, grace=1):
-        item = self.workload("Deployment", name, size)
+    def server(self, name, size, grace=1, kind="Deployment", gpus=1):
+        item = self.workload(kind, name, size, gpus)
         item["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = grace
         self.admin.create(item)
         until(f"{name} is ready", lambda: self.status(item).get("readyReplicas") == size)
         return item
 
     def set_image(self, client, item, tag="2-bad"):
-        spec = {"template": {"spec": {"containers": [{"name": "main", "image": f"example.com/model:{tag}"}]}}}
-        patiently(lambda: client.patch(item, {"spec": spec}, media="strategic-merge-patch+json"))
+        patiently(lambda: client.patch(item, {"spec": image(tag)}, media="strategic-merge-patch+json"))
 
     def waits(self, send):
         self.refused(send, "can exceed the limit of 7")
@@ -68,3 +71,32 @@ class RolloutStory(Team):
         until("the rollout is stuck", lambda: self.status(item).get("updatedReplicas") == 2)
         self.waits(lambda: self.set_image(self.agent, single))
         self.set_image(self.agent, item, 1)
+
+    def expect_step_to_wait(self, item, meanwhile, words):
+        """A task changes the item after a slow first step."""
+        first = self.server("first", 1, gpus=0)
+        self.world.kubelets.stalled.add((self.name, "first"))
+        targets = [{"apiVersion": "apps/v1", "kind": i["kind"], "name": i["metadata"]["name"]} for i in (first, item)]
+        task = self.request("steps", changes=[{"name": t["name"], "target": t, "spec": image(2)} for t in targets])
+        require(self.status(task)["verdict"]["decision"] == "Allow", "the task needed a person from the start")
+        until("the first step has begun", lambda: self.status(first)["replicas"] == 2)
+        meanwhile()
+        self.world.kubelets.stalled.discard((self.name, "first"))
+        until("the second step waits", lambda: words in str(self.status(task)), every=2)
+        require("model:2" not in str(self.admin.get(item)["spec"]), "the second step was written")
+
+    def later_loss(self):
+        store = self.server("store", 2, kind="StatefulSet", gpus=0)
+        self.expect_step_to_wait(store, lambda: self.admin.patch(store, {"spec": {"replicas": 1}}), "only ready pod")
+
+    def later_surge(self):
+        chat, search = self.server("chat", 2), self.server("search", 2)
+        self.expect_step_to_wait(chat, lambda: self.set_image(self.admin, search), "can exceed the limit of 7")
+
+    def shared_minimum(self):
+        self.server("chat", 3, gpus=0)
+        search = self.server("search", 2, gpus=0)
+        self.autoscale(3)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["chat", "search"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 4, "selector": selector}))
+        self.refused(lambda: self.agent.patch(search, {"spec": {"replicas": 1}}), "requires 4")

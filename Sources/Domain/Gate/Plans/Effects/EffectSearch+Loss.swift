@@ -80,7 +80,7 @@ extension EffectSearch {
         }
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
-        if change.through != nil, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
+        if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
             for scaler in autoscalers() {
                 others = PodStop(kind: scaler.kind, name: scaler.name, remaining: scaler.range.lowerBound).applied(
                     to: others, sparing: nil)

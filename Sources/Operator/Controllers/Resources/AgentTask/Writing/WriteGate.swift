@@ -42,6 +42,11 @@ struct WriteGate: Sendable {
         let confirmedAt = fresh?.at ?? context.now()
         if fresh == nil { try await confirm(task, for: prepared.purpose) }
         if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
+        if fresh == nil, case .change(let change, _, _) = write, !change.target.kind.isOwn,
+            let result = try await newHarm(of: prepared.changes, for: task, by: agent.known, at: now)
+        {
+            return result
+        }
         // Last, so that as little time as possible passes before the deletion.
         if let result = try await obstacle(toDeleting: write, for: task) { return result }
         let isGuarded = [GPUNodePool.kind, AgentConfig.kind].contains(prepared.reference.kind)
@@ -72,6 +77,34 @@ struct WriteGate: Sendable {
         guard current?[path: "metadata", "resourceVersion"]?.stringValue == task.metadata.resourceVersion else {
             throw ControllerError.outdatedRead("AgentTask \(task.key)")
         }
+    }
+
+    /// Judges a step by the pods that run now. A loss needs a new plan, while room for a rollout can come back.
+    private func newHarm(of changes: [TargetChange], for task: AgentTask, by agent: RequestingAgent?, at now: Timestamp)
+        async throws -> WriteResult?
+    {
+        guard let plan = task.status.plan else { return nil }
+        let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
+        var request: ChangeRequest = admission.request(of: task, for: changes)
+        request.agent = agent
+        for index in request.changes.indices {
+            request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
+        }
+        request = context.recentStops.reserve(request, under: policies, at: now)
+        var result: WriteResult?
+        do throws(NotReady) {
+            let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
+                admitted: request)
+            if let loss = input.loss(beyond: plan) {
+                result = .differs(loss)
+            } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
+                result = .held(message)
+            }
+        } catch {
+            result = .held(error.description)
+        }
+        context.recentStops.settle(request, hasPassed: result == nil)
+        return result
     }
 
     /// Checks again what made a deletion safe, where the preconditions of the request cannot cover it.

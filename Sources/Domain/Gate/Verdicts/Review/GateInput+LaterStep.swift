@@ -1,0 +1,29 @@
+import Findings
+import InterlockAPI
+
+/// A task can reach a step long after its admission, when other writes have changed the pods that the step counted on.
+extension GateInput {
+    /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
+    package func loss(beyond plan: PlanStatus) -> String? {
+        for decoded in changes {
+            let known: [PlannedEffect.Kind] = plan.changes.filter { $0.name == decoded.change.name }.flatMap(\.effects)
+                .map(\.type)
+            // Whether the requester may lose its own work depends on a history that the admission itself has changed.
+            let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first {
+                !$0.isOwnWork && $0.effect.type != .accessGained && !known.contains($0.effect.type)
+                    && decoded.harms.contains($0.effect)
+            }
+            if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
+        }
+        return nil
+    }
+
+    /// Why its rollout has no room under a GPU limit now; nil if it has.
+    package var lackOfRoom: String? {
+        guard !context.policies.audits(request) else { return nil }
+        let policies: [CompiledPolicy] = context.policies.policies.filter {
+            $0.enforcement == .enforce && PolicyScope($0, of: self) != nil
+        }
+        return surge(beyondLimitsOf: policies).map { BuiltInRules.approval(because: $0).0.message }
+    }
+}
