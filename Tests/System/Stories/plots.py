@@ -64,6 +64,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
     **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
     **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
+    **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -72,6 +72,25 @@ class RolloutStory(Team):
         self.waits(lambda: self.set_image(self.agent, single))
         self.set_image(self.agent, item, 1)
 
+    def exact_room(self):
+        """The second write arrives while the first one's pods change, as in a Helm upgrade."""
+        for item in self.server("chat", 2, grace=20), self.server("single", 1, grace=20):
+            self.set_image(self.agent, item, 2)
+
+    def exact_deletion(self):
+        self.server("chat", 5, grace=35)
+        names = (pod["metadata"]["name"] for pod in self.observer.pods.all(self.name))
+        pod = make("Pod", next(name for name in names if name.startswith("chat")), self.name)
+        patiently(lambda: self.agent.delete(pod))
+
+    def shorter_grace(self):
+        item = self.server("chat", 3, grace=35)
+        spec = image("2-bad")
+        spec["template"]["spec"]["terminationGracePeriodSeconds"] = 1
+        self.admin.patch(item, {"spec": spec}, media="strategic-merge-patch+json")
+        until("the rollout is stuck", lambda: self.status(item)["replicas"] == 4)
+        self.waits(lambda: self.agent.create(self.workload("Job", size=1)))
+
     def expect_step_to_wait(self, item, meanwhile, words):
         """A task changes the item after a slow first step."""
         first = self.server("first", 1, gpus=0)

@@ -149,14 +149,14 @@ private struct Builder {
         }
     }
 
-    /// The old pods can have a longer grace period than the new template.
+    /// With the grace period of its pods, which can differ from that of the new template.
     func rollout(of branch: OwnerTree.Branch) -> RolloutProgress? {
         guard var rollout = branch.shape?.rollout else { return nil }
         let pods: [OwnerTree.Pods] = branch.children.flatMap { branches[$0]?.pods ?? [] }
         if rollout.kind == .deployment, rollout.spec[path: "strategy", "type"] != "Recreate",
-            pods.contains(where: { $0.template.set.requests.graceSeconds > LeavingPods.briefGrace })
+            pods.contains(where: { $0.template.set.requests.graceSeconds > RolloutProgress.briefGrace })
         {
-            rollout.keepsOldPods = true
+            rollout.hasSlowPods = true
         }
         return rollout
     }

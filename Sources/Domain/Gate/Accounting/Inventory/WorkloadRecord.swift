@@ -25,7 +25,7 @@ package struct WorkloadRecord: Sendable, Hashable {
         self.init(owner: object.state.controller, labels: object.labels.filter { keys.contains($0.key) })
         guard let found = kinds.shapes(of: object).after, found.mayCost else { return }
         shape = found.scaled(least: object.state.minReplicasAfter, most: object.mostReplicas)
-        shape?.rollout = object.observedRollout
+        shape?.rollout = RolloutProgress(of: object.kind, object.after, status: object.state.status)
         observedGeneration = object.state.status?["observedGeneration"]?.integerValue
         startedAt = object.state.status?["startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
     }

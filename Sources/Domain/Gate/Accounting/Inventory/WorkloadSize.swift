@@ -193,3 +193,8 @@ struct WorkloadSize: Sendable, Hashable {
             by: Int64(gpuUnitsOnPool), over: Int64(min(max(1, gpusPerNode), 1 << 20) * Accelerators.unitsPerGPU))
     }
 }
+
+extension WorkloadSize {
+    /// Of so many of its pods.
+    func gpusOutside(ofPods count: Int) -> Int { pods > 0 ? (gpusOutside * count + pods - 1) / pods : 0 }
+}

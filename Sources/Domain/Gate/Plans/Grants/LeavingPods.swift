@@ -4,9 +4,6 @@ import KubeCore
 
 /// The GPUs that pods of a grant hold beyond the room of their workloads, as they do after a deletion or a scale-down.
 struct LeavingPods {
-    /// The default grace period of Kubernetes, in seconds.
-    static let briefGrace: Int = 30
-
     /// Pods with a brief grace period count only beyond the grant's size. Otherwise an agent could not replace a Job in a full grant.
     let gpus: Int
     /// The GPU units of the other pods, by whether the room of their workload includes them.
@@ -35,7 +32,7 @@ struct LeavingPods {
             let stays: Bool =
                 within < amount.gpuUnits && run.stopsWithin == nil
                 && Self.keepsAllPods(lease, context.commitments.existing[namespace]?.workloads)
-            guard stays || run.stopsWithin.map(Int.init) ?? lease.graceSeconds ?? 0 > Self.briefGrace else {
+            guard stays || run.stopsWithin.map(Int.init) ?? lease.graceSeconds ?? 0 > RolloutProgress.briefGrace else {
                 brief += amount.gpuUnits - within
                 continue
             }

@@ -66,7 +66,7 @@ extension GateInput {
     private func presentPods(of rollout: RolloutProgress, _ id: WorkloadID, in tree: OwnerTree) -> Int {
         let owners: Set<WorkloadID?> = Set([id] + (tree.branches[id]?.children ?? []))
         // A status no longer has the pods that stop slowly, so those come on top of its peak.
-        let includesStopping: Bool = !rollout.keepsOldPods || rollout != tree.rollouts[id]
+        let includesStopping: Bool = !rollout.hasSlowPods || rollout != tree.rollouts[id]
         return context.commitments.existing[tree.namespace]?.workloads.pods.values.count {
             $0.until == nil && owners.contains($0.owner) && (includesStopping || $0.stopsWithin == nil)
         } ?? 0
@@ -84,9 +84,4 @@ extension GateInput {
         for change in request.changes { rollouts[WorkloadID(change.kind, change.target)] = nil }
         return rollouts
     }
-}
-
-extension WorkloadSize {
-    /// Of so many of its pods.
-    func gpusOutside(ofPods count: Int) -> Int { pods > 0 ? (gpusOutside * count + pods - 1) / pods : 0 }
 }

@@ -4,6 +4,7 @@ import InterlockTestKit
 import JSON
 import KubeCore
 import Seeds
+import Synchronization
 import Testing
 
 @testable import Controllers
@@ -187,6 +188,35 @@ struct GrantTests {
             }
             #expect(try await stage.create(Stage.work(Stage.job, "late"), Stage.job).refusal != nil)
             #expect(try await stage.spec(of: "chat") == foreign)
+        }
+    }
+
+    @Test("a workload keeps its default GPUs and its end while LimitRanges are forbidden")
+    func forbiddenDefaults() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let range = ContainerDefaults.source.inVersion1
+            let isForbidden = Mutex(false)
+            let access = FaultyAccess(leases.cluster.controller.access) { _, call in
+                guard case .list(range) = call, isForbidden.withLock({ $0 }) else { return }
+                throw Status(code: 403, reason: "Forbidden", message: "cannot list limitranges")
+            }
+            try await Stage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy(Stage.asksAlways)
+                let defaults: JSONValue = [
+                    "apiVersion": "v1", "kind": "LimitRange", "metadata": ["name": "gpus"],
+                    "spec": ["limits": [["type": "Container", "default": ["nvidia.com/gpu": "3"]]]],
+                ]
+                _ = try await stage.cluster.access.create(range, in: stage.namespace, defaults)
+                try await stage.grant(Self.terms)
+                try await stage.create(
+                    Stage.work(Stage.deployment, "one", container: ["resources": .null]), Stage.deployment)
+                isForbidden.withLock { $0 = true }
+                try await stage.pass(minutes: 5, step: 1)
+                #expect(stage.controller.cluster.workloadLeases.map { $0.size?.gpus } == [3])
+                try await stage.pass(minutes: 70)
+                try await stage.expectSpec(of: "one", Stage.deployment, "replicas", 0)
+            }
         }
     }
 }
