@@ -126,6 +126,10 @@ public final class Informer<Object: Sendable>: Service, Syncing {
     /// All objects, at a time when every handler has finished with them.
     var deliveredObjects: [CachedObject<Object>] { handlers.withLock { _ in store.objects } }
 
+    /// Returns when the handlers have finished with all that the store has shown so far. The caller must hold no lock that a
+    /// handler takes.
+    package func waitForHandlers() { handlers.withLock { _ in } }
+
     private func runUntilShutdown(_ source: some ObjectSource) async {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in

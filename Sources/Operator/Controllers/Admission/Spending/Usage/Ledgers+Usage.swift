@@ -13,7 +13,12 @@ extension Ledgers {
         guard start <= end else { return [] }
         var count = UsageCount(
             self, for: owner, isFirst: ledger.status.through == nil, from: start, to: end, at: try pricing(for: owner))
-        for pool in pools(of: owner) { try count.add(pool) }
+        // The store shows a change before the history has the earlier owners, and the new ones would pay for all the time before it.
+        for pool in pools(of: owner) {
+            context.cluster.pools.waitForHandlers()
+            try count.add(pool)
+        }
+        context.cluster.pools.waitForHandlers()
         for deleted in history?.deletedPools ?? [] { try count.add(deleted) }
         return count.usage + modelUsage(for: owner, from: start, to: end)
     }
