@@ -1,6 +1,7 @@
 import Gate
 import InterlockAPI
 import JSON
+import KubeClient
 import KubeCore
 import Planning
 import Providers
@@ -196,7 +197,8 @@ package struct WorkloadReader: Sendable {
         // A suspended Job still counts, because its task is waiting for it to run.
         if entry.kind == .job { change.operation = .run }
         let start = object[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
-        return (try await described(change, scaler: scaler), start)
+        // The account that reads the workloads of a removed agent may list neither LimitRanges nor autoscalers.
+        return (try await Impersonation.$current.withValue(nil) { try await described(change, scaler: scaler) }, start)
     }
 
     /// For checks in the client: the targets of changes, those that they act on, and what all of them depend on. What the user may
