@@ -59,12 +59,6 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout", "scratch")},
     **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued")},
     **{name: Plot("grant", name) for name in ("extension", "replay", "audited-grant")},
-    **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
-    **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
-    **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
-    **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
-    **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
-    **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
@@ -73,6 +67,12 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("preview", "late-steps", "cpu-task", "kept-node")},
     **{name: Plot("chart", name) for name in ("granted-release", "null-key", "long-names", "moved-gpus")},
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "idle-connections")},
+    **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
+    **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
+    **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
+    **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
+    **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
+    **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace")},
 }
 
 

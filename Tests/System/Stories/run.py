@@ -5,6 +5,7 @@ import json
 import os
 import random
 import sys
+import threading
 import time
 import traceback
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -30,13 +31,15 @@ from writes import WriteStory
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
 # Seconds between the starts of two stories, and between two restarts of the controller.
-SPACING, UPTIME = 2, 100
+SPACING, UPTIME = 3, 100
 # How long the controller remembers a deleted policy, with a margin.
 SETTLING = 40
 
 
-def tell(world, name, not_before):
-    time.sleep(max(0, not_before - time.time()))
+def tell(world, name, turn):
+    # Setting a story up takes most of its CPU time. Short stories would otherwise starve the kubelets.
+    with turn:
+        time.sleep(SPACING)
     plot = find(name)
     kinds = {
         "pool": MovedJobStory,
@@ -92,7 +95,8 @@ def main():
         world.set_up(nodes=width + 4)
         print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
         with ThreadPoolExecutor(width) as pool:
-            told = [pool.submit(tell, world, name, time.time() + SPACING * place) for place, name in enumerate(names)]
+            turn = threading.Lock()
+            told = [pool.submit(tell, world, name, turn) for name in names]
             while wait(told, timeout=UPTIME * (1 + len(world.outages)) - SETTLING).not_done:
                 world.is_restart_near = True
                 if not wait(told, timeout=SETTLING).not_done:

@@ -52,7 +52,7 @@ class TogetherStory(Team):
 
         restart = {"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "1"}}}}}
         text = self.refusal(lambda: self.agent.patch(make("Deployment", "other", self.name), restart))
-        require("maxSurge" in text, f"a rollout at the GPU limit: {text}")
+        require("can exceed the limit of 1" in text, f"a rollout at the GPU limit: {text}")
 
         item = self.workload("Job", gpus=0)
         item["spec"]["template"]["spec"]["hostPID"] = True
