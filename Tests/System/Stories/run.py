@@ -30,16 +30,13 @@ from writes import WriteStory
 
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
-# Seconds between the starts of two stories, and between two restarts of the controller.
-SPACING, UPTIME = 3, 100
+# Seconds before the set-up of a story, and between two restarts of the controller.
+SPACING, UPTIME = 2, 100
 # How long the controller remembers a deleted policy, with a margin.
 SETTLING = 40
 
 
 def tell(world, name, turn):
-    # Setting a story up takes most of its CPU time. Short stories would otherwise starve the kubelets.
-    with turn:
-        time.sleep(SPACING)
     plot = find(name)
     kinds = {
         "pool": MovedJobStory,
@@ -58,7 +55,10 @@ def tell(world, name, turn):
     }
     story = kinds.get(plot.end, EndStory)(world, f"story-{name}", plot)
     try:
-        story.set_up()
+        # A set-up waits for the controller and for a pod, so a busy machine starts fewer stories.
+        with turn:
+            time.sleep(SPACING)
+            story.set_up()
         story.tell()
         story.expect_others_unharmed()
         story.tear_down()
@@ -95,7 +95,7 @@ def main():
         world.set_up(nodes=width + 4)
         print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
         with ThreadPoolExecutor(width) as pool:
-            turn = threading.Lock()
+            turn = threading.Semaphore(2)
             told = [pool.submit(tell, world, name, turn) for name in names]
             while wait(told, timeout=UPTIME * (1 + len(world.outages)) - SETTLING).not_done:
                 world.is_restart_near = True
