@@ -30,9 +30,11 @@ final class AdmissionLock: Sendable {
     /// write, so they need not wait for the write. If the response is lost, the admission counts until the cache shows
     /// another version of the object.
     ///
+    /// - Parameter record: what must be stored first. If it fails, the admission is neither written nor counted.
     /// - Returns: the result, and the outcome of the write, which is nil if nothing was admitted.
     func admitting<Result: Sendable>(
-        _ decide: () async throws -> Decision<Result>, then write: (Result) async throws -> StatusWrite
+        _ decide: () async throws -> Decision<Result>, waitingFor record: (Result) async throws -> Void = { _ in },
+        then write: (Result) async throws -> StatusWrite
     ) async throws -> (result: Result, write: StatusWrite?) {
         let (decision, number) = try await lock.withLock { () -> (Decision<Result>, Int?) in
             let decision = try await decide()
@@ -44,6 +46,10 @@ final class AdmissionLock: Sendable {
         switch decision {
         case .stop(let result): return (result, nil)
         case .admit(let result, let entry):
+            do { try await record(result) } catch {
+                if let entry { assumed.settle(entry, isWritten: false) }
+                throw error
+            }
             do {
                 let written = try await write(result)
                 if let entry { assumed.settle(entry, isWritten: written == .written) }

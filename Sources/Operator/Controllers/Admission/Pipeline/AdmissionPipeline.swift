@@ -79,10 +79,10 @@ struct AdmissionPipeline: Sendable {
         // 4. Another change may have been admitted since step 1, so only the decision under the lock counts.
         let (decided, write) = try await admission.lock.admitting {
             try await decideAndReserve(request, after: first, at: now, record)
+        } waitingFor: { decided in
+            try await decided.get().receipt?.wait()
         } then: { decided in
-            let passed: Passed<Stored> = try decided.get()
-            try await passed.receipt?.wait()
-            return try await save(passed.status)
+            try await save(decided.get().status)
         }
         switch decided {
         case .failure(let stop): return .failure(stopped(stop, request, at: now))
@@ -143,8 +143,6 @@ struct AdmissionPipeline: Sendable {
         if let workloads {
             (passed.hold, passed.receipt) = try ledgers.count(
                 judgment.input, isApproved: isApproved, jobs: plan.jobs, in: workloads)
-            // Once the lock is released, a failure would leave the entry counting until its object changes.
-            if entry != nil { try await passed.receipt.take()?.wait() }
         }
         return .admit(.success(passed), entry)
     }

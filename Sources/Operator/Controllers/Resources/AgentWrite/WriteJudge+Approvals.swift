@@ -99,15 +99,31 @@ extension WriteJudge {
         }
         status.steps[index] = WriteMachine.attempted(
             status.steps[index], write.review.sentWrite(write.write)?.attempt, at: now)
-        // The status write is conditional on the version in which the step was pending, so the write is allowed only
-        // once.
         switch try await pipeline.admit(
-            request, at: now, record: { _ in (status, nil) }, save: { try await context.write($0, of: task) })
+            request, at: now, record: { _ in (status, nil) },
+            save: { try await save($0.steps[index], at: index, of: task) })
         {
         case .admitted(_, .written): return verdict
         case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
         case .stopped(let stop): return try stoppedVerdict(stop)
         }
+    }
+
+    /// Stores the step only on a version in which it is still pending, so its write is allowed only once.
+    ///
+    /// Helm sends several writes of one task at once. If each conflict repeated the decision, the last one would time out.
+    private func save(_ step: StepStatus, at index: Int, of judged: AgentTask) async throws -> StatusWrite {
+        var task: AgentTask = judged
+        for _ in 0..<(2 * judged.status.steps.count) {
+            var status: AgentTaskStatus = task.status
+            status.steps[index] = step
+            if try await context.write(status, of: task) == .written { return .written }
+            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key))
+            else { break }
+            task = try AgentTask(json: json)
+            guard task.hasSameTerms(as: judged), task.status.steps[index] == judged.status.steps[index] else { break }
+        }
+        return .outdated
     }
 
     /// Creates the task for a write, unless there is one, and tells the agent how to wait for it.
@@ -237,5 +253,15 @@ extension WriteJudge {
         } catch let status as Status where status.hasCode(.conflict) {
             // The name is derived from the write, so the existing task is from an earlier attempt.
         }
+    }
+}
+
+extension AgentTask {
+    /// Whether a decision on one step of the other version still holds.
+    fileprivate func hasSameTerms(as other: AgentTask) -> Bool {
+        metadata.uid == other.metadata.uid && metadata.generation == other.metadata.generation
+            && metadata.annotations == other.metadata.annotations && !metadata.isBeingDeleted
+            && status.phase == other.status.phase && status.admission == other.status.admission
+            && status.steps.map(\.name) == other.status.steps.map(\.name)
     }
 }

@@ -58,7 +58,11 @@ extension Ledgers {
         let ledger: SpendLedger? = context.cluster.workloadLedger.current
         var list = WorkloadList(ledger?.status ?? SpendLedgerStatus())
         list.admitLeases(input, names: names)
-        if let ledger { return try write(list, to: ledger) }
+        if let ledger {
+            // An unchanged lease can still be on its way, but a namespace without any must not wait for those of others.
+            let hasLease: Bool = list.leases.contains { $0.namespace == input.asked.namespace }
+            return hasLease || list != WorkloadList(ledger.status) ? try write(list, to: ledger) : nil
+        }
         if list.leases.isEmpty { return nil }
         try await context.cluster.ledgerCache.createWorkloadLedger(through: context.client(of: self))
         throw ControllerError.outdatedRead("SpendLedger \(SpendLedger.workloadsName)")
