@@ -9,7 +9,7 @@ import Planning
 /// `docs/contributing/decisions/0045`.
 struct WriteJudge: Sendable {
     /// How long a write waits for a list. The first pod or policy that needs a kind starts one, which is usually short.
-    private static let listPatience: Duration = .seconds(2)
+    static let listPatience: Duration = .seconds(5)
 
     let pipeline: AdmissionPipeline
     let clock: any Clock<Duration>
@@ -152,15 +152,19 @@ struct WriteJudge: Sendable {
             do {
                 return try await decide()
             } catch let reason as NotReady where reason.isBeingListed && patience > .zero {
-                while patience > .zero, context.cluster.workloads.unread.contains(where: \.isBeingListed) {
-                    try await clock.sleep(for: .milliseconds(20))
-                    patience -= .milliseconds(20)
-                }
+                try await waitForLists(within: &patience)
             } catch  where Self.passesSoon(error) {
                 if attempt > 1 { try await clock.sleep(for: .milliseconds(25 << (attempt - 2))) }
             }
         }
         return try await decide()
+    }
+
+    func waitForLists(within patience: inout Duration) async throws {
+        while patience > .zero, context.cluster.workloads.unread.contains(where: \.isBeingListed) {
+            try await clock.sleep(for: .milliseconds(20))
+            patience -= .milliseconds(20)
+        }
     }
 
     private static func passesSoon(_ error: any Error) -> Bool {

@@ -26,8 +26,15 @@ extension WriteReview {
         }
         let (policies, sender) = (cluster.policySetNow, WriteSender(of: self, in: cluster))
         let request = outline(by: sender, in: cluster)
-        return sender.agent?.isDenied != true && policies.halting(request) == nil
-            && (isOfHelmHistory ? policies.onlyAudits(request) : policies.audits(request.changes[0], of: request))
+        guard sender.agent?.isDenied != true, policies.halting(request) == nil else { return false }
+        if isOfHelmHistory { return policies.onlyAudits(request) }
+        if policies.audits(request.changes[0], of: request) { return true }
+        // Whether an audit covers a chart's role or service account depends on the verb, labels and annotations.
+        guard policies.onlyAudits(request), subresource.isEmpty,
+            let write = object.map({ ObjectWrite(from: oldObject, to: $0) })
+                ?? oldObject.map({ ObjectWrite(deleting: $0, options: options) })
+        else { return false }
+        return policies.audits(write.change(named: AgentWrite.name), of: request)
     }
 
     /// Why the write is denied whatever its content is; nil if a policy lists its kind.

@@ -125,6 +125,34 @@ struct UnreadKindTests {
         }
     }
 
+    @Test("a Helm command waits for a list, because Helm would not try again")
+    func lateListForHelm() async throws {
+        /// Lets the list arrive when somebody waits.
+        struct RecoveringClock: Clock {
+            let recover: @Sendable () async throws -> Void
+            var now: ContinuousClock.Instant { .now }
+            var minimumResolution: Duration { .zero }
+
+            func sleep(until deadline: ContinuousClock.Instant, tolerance: Duration?) async throws {
+                // The long wait is the limit of the plan, which cancels it.
+                if deadline - now < .seconds(1) { try await recover() } else { try await poll("the plan") { false } }
+            }
+        }
+        try await Self.withWork { world, _ in
+            let sources = DisturbedSources(world.cluster.sources, .pod, .delayed)
+            try await world.lead(sources) { stage in
+                try await Self.disturb(sources, stage)
+                let usual = stage.controller.writes.judge(through: nil)
+                let clock = RecoveringClock { try await Self.recover(sources, stage) }
+                let record = HelmPlanTests.record("pending-install", [WriteStage.workload("news", replicas: 1)])
+                let review = try stage.review(
+                    "CREATE", about: "sh.helm.release.v1.news.v1", .secret, ["object": record])
+                let answer = await WriteJudge(pipeline: usual.pipeline, clock: clock, link: usual.link).answer(review)
+                #expect(answer.refusal?.code != 503, "\(answer)")
+            }
+        }
+    }
+
     @Test("a kind that may not be watched is listed again for a decision")
     func onlyListable() async throws {
         try await Self.withWork { world, _ in

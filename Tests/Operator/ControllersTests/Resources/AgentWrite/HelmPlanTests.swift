@@ -15,7 +15,7 @@ struct HelmPlanTests {
         "metadata": ["name": "news", "namespace": .string(Scenario.namespace)], "data": ["a": "b"],
     ]
 
-    private static func record(_ status: String, _ objects: [JSONValue], release: String? = nil) -> JSONValue {
+    static func record(_ status: String, _ objects: [JSONValue], release: String? = nil) -> JSONValue {
         let content: JSONValue = [
             "name": "news", "version": 1, "manifest": .string(objects.map { "---\n\($0.text())\n" }.joined()),
         ]
@@ -153,5 +153,48 @@ struct HelmPlanTests {
             commands.claim(earlierName: $0, ofHook: "job", in: "task")
         }
         #expect(answers == [true, true, false])
+    }
+
+    @Test("all writes of an approved release pass at their first try, although Helm sends them at once")
+    func parallelWrites() async throws {
+        try await WriteStage.run(policy: WriteStage.asksAlways) { stage in
+            let maps = (0..<30).map { Self.settings.merging(patch: ["metadata": ["name": .string("map-\($0)")]]) }
+            _ = try await Self.send("CREATE", ["object": Self.record("pending-install", maps)], on: stage)
+            let task = try await stage.approve()
+            try await ControllerCaches.catchUp()
+            let usual = stage.controller.writes.judge(through: nil)
+            let judge = WriteJudge(pipeline: usual.pipeline, clock: LeapingClock(factor: 100_000), link: usual.link)
+            try await withThrowingDiscardingTaskGroup { group in
+                for (number, map) in maps.enumerated() {
+                    let review = try stage.review("CREATE", about: "map-\(number)", .configMap, ["object": map])
+                    group.addTask { #expect(await judge.answer(review).refusal == nil) }
+                }
+            }
+            let steps = try await stage.cluster.read(AgentTask.self, task.key)?.status.steps
+            #expect(steps?.map(\.attempts) == maps.map { _ in 1 })
+        }
+    }
+
+    @Test("without a leader, an audit lets a chart's service account pass, but not another one")
+    func auditWithoutLeader() async throws {
+        let allow = try [Allowance](json: [["actions": ["Create"]], ["kinds": ["ServiceAccount"]]])
+        try await WriteStage.run(policy: { _ in }) { stage in
+            try await stage.policy {
+                ($0.enforcement, $0.allow, $0.match.kinds) = (.audit, allow, [])
+                ($0.match.users, $0.match.namespaces) = ([stage.user], [stage.namespace])
+            }
+            try await ControllerCaches.catchUp()
+            let kind = ResourceKind(group: "", version: "v1", kind: "ServiceAccount", plural: "serviceaccounts")
+            let plain: JSONValue = ["apiVersion": "v1", "kind": "ServiceAccount", "metadata": ["name": "hook"]]
+            let hook = plain.merging(patch: ["metadata": ["annotations": ["helm.sh/hook": "pre-install"]]])
+            let writes: [(String, JSONValue)] = [
+                ("CREATE", ["object": hook]), ("DELETE", ["oldObject": hook]), ("DELETE", ["oldObject": plain]),
+            ]
+            let codes = try writes.map {
+                try stage.review($0, about: "hook", kind, $1)
+                    .answer(undecidedBecause: "no leader", in: stage.controller.cluster).refusal?.code
+            }
+            #expect(codes == [nil, nil, 503])
+        }
     }
 }

@@ -108,6 +108,11 @@ extension WriteJudge {
         let policies: PolicySet = context.cluster.policySetNow
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
+        if verdict.outcome == .undecided {
+            var patience: Duration = Self.listPatience
+            try await waitForLists(within: &patience)
+            verdict = preview(whole)
+        }
         if verdict.passes { return nil }
         if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, command, sentWith: record) {
             return nil
