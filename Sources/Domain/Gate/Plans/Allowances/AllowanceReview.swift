@@ -196,3 +196,8 @@ struct AllowanceReview: Sendable {
 extension [AllowanceReview.Offer] {
     fileprivate func listing(_ action: AllowedAction) -> Self { filter { $0.entry.allowance.actions.contains(action) } }
 }
+
+extension GateInput {
+    /// Whether the action `Revert` allows its first change, whatever other actions that consists of.
+    package var isAllowedAsRevert: Bool { changes.first?.allowances.lists(.revert) == true }
+}

@@ -110,6 +110,7 @@ extension WriteVerdict {
         if let grant { return "grant \(grant)" }
         let name: String = policy.map { "policy \($0)" } ?? "the policies"
         if isAudited { return "the audit of \(name)" }
+        let actions: [AllowedAction] = isAllowedAsRevert ? [.revert] : actions
         return actions.isEmpty ? name : "\(name) (\(actions.map(\.rawValue).joined(separator: ", ")))"
     }
 }

@@ -39,6 +39,7 @@ struct WriteVerdict: Sendable {
     var grant: String?
     /// Whether it is denied because the grant's other workloads leave no room.
     var exceedsGrant: Bool = false
+    var isAllowedAsRevert: Bool = false
     /// What the ledger holds for the write until its outcome is known.
     var hold: WorkloadList.Hold = WorkloadList.Hold()
 
@@ -72,6 +73,7 @@ struct WriteVerdict: Sendable {
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
             self.init(.denied, because: rules.joined(separator: "; "))
         }
+        isAllowedAsRevert = result.input.isAllowedAsRevert
         exceedsGrant = verdict.rules.contains { $0.code == Finding.grantCeilingCode }
         advice += Self.advice(onEndOf: plan, summary, of: write, passes: outcome == .allowed)
         self.summary = summary

@@ -149,4 +149,51 @@ struct WriteOutcomeTests {
             #expect(try await stage.write(["data": ["token": "new-secret"]], to: "database", .configMap))
         }
     }
+
+    @Test("an approved write does not wait while another task waits for the ledger")
+    func slowLedger() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let ledger = Mutex((isSlow: false, begun: 0, ended: 0))
+            let access = FaultyAccess(leases.cluster.controller.access) { moment, call in
+                guard moment == .before, case .merge = call, call.key.name == SpendLedger.workloadsName,
+                    ledger.withLock({ $0.isSlow })
+                else { return }
+                ledger.withLock { $0.begun += 1 }
+                defer { ledger.withLock { $0.ended += 1 } }
+                try await poll("the other write") { ledger.withLock { !$0.isSlow } }
+            }
+            try await WriteStage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy(WriteStage.asksAlways)
+                _ = try await stage.objects.write(.configMap, "settings", ["data": ["a": "1"]])
+                try await stage.write(["data": ["a": "2"]], to: "settings", .configMap)
+                try await stage.approve()
+                let target: JSONValue = ["apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"]
+                let change = try TaskChange(json: ["name": "chat", "target": target, "spec": ["replicas": 3]])
+                let task = try await stage.cluster.expectPhase(.awaitingApproval, of: stage.scenario.submit([change]))
+                ledger.withLock { $0.isSlow = true }
+                defer { ledger.withLock { $0.isSlow = false } }
+                try await stage.scenario.approve(task.key, by: "alice", digest: try #require(task.status.plan?.digest))
+                try await poll("a write of the ledger") { ledger.withLock { $0.begun > 0 } }
+                #expect(try await stage.write(["data": ["a": "2"]], to: "settings", .configMap))
+                #expect(ledger.withLock { $0.ended } == 0)
+                #expect(try await stage.cluster.read(AgentTask.self, task.key)?.status.admission == nil)
+            }
+        }
+    }
+
+    @Test("the record names Revert if that action has allowed a write")
+    func revert() async throws {
+        let allow = try [Allowance](json: [["actions": ["Scale", "Revert"]]])
+        try await WriteStage.run(policy: { $0.allow = allow }) { stage in
+            for replicas in [3, 2] { #expect(try await stage.write(WriteStage.replicas(replicas))) }
+            let record = try await stage.cluster.expect(
+                VerdictRecord.self, stage.key(VerdictRecord.name), to: "have both"
+            ) {
+                $0.status.writes.count == 2
+            }
+            #expect(
+                record.status.writes.map(\.allowedBy).sorted() == ["policy guard (Revert)", "policy guard (Scale)"])
+        }
+    }
 }
