@@ -90,6 +90,19 @@ class GrantStory(EndStory):
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
         require(self.observer.running(self.name, "persons"), "a person's run of the CronJob was stopped")
 
+    def corrected_try(self):
+        """A rejected creation and its correction take the room of one workload."""
+        quota = self.admin.create(make("ResourceQuota", "one", self.name, spec={"hard": {"requests.memory": "4Gi"}}))
+        until("the quota is in force", lambda: self.status(quota).get("used"))
+        self.begin(gpus=2)
+        large = self.named("Pod", "train")
+        large["spec"]["containers"][0]["resources"]["limits"]["memory"] = "4Gi"
+        self.refused(lambda: self.agent.create(large), "exceeded quota")
+        for name in "train", "second":
+            self.passes(self.named("Pod", name))
+        self.refused(lambda: self.agent.create(self.named("Pod", "third")), "would have 3 GPUs")
+        self.note = "both pods had room"
+
     def second_try(self):
         """A quota rejects a creation after Interlock has allowed it, so the stored Job has another UID."""
         quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"count/jobs.batch": "0"}}))

@@ -33,6 +33,14 @@ struct PodTotalTests {
         #expect(world.totals() == (12, Money(144)))
     }
 
+    @Test("a pod that is seen before its ReplicaSet counts once", arguments: [("chat-7", 4), ("other-7", 8)])
+    func lateReplicaSet(owner: String, gpus: Int) {
+        var world = World()
+        world.set(Self.chat, World.replicas(1, gpus: 4))
+        world.run("early", World.pod(gpus: 4), on: "big", owner: WorkloadID(World.replicaSet, owner))
+        #expect(world.totals().gpus == gpus)
+    }
+
     @Test("the workers that a leader pod owns count, and leave no room for more", arguments: [nil, "big"])
     func ownedByPod(node: String?) {
         var world = World { $0.bounds?.maxGPUs = 36 }

@@ -33,7 +33,14 @@ struct NamespaceWorkloads: Sendable {
     }
 
     func owner(of id: WorkloadID) -> WorkloadID? {
-        id.kind == .pod ? pods[id.name]?.owner ?? objects[id]?.owner : objects[id]?.owner
+        if id.kind == .pod, let owner = pods[id.name]?.owner { return owner }
+        if let object = objects[id] { return object.owner }
+        // Each kind has its own watch. Pods that arrive before their ReplicaSet must not count beside their Deployment.
+        guard id.kind == TargetKind(group: "apps", name: "ReplicaSet"), let hyphen = id.name.lastIndex(of: "-") else {
+            return nil
+        }
+        let deployment = WorkloadID(.deployment, String(id.name[..<hyphen]))
+        return objects[deployment] == nil ? nil : deployment
     }
 
     /// The objects and unfinished pods that an object owns directly and that may cost, sorted.

@@ -28,13 +28,14 @@ struct GrantRoom {
 
     init(of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext) {
         (terms, self.leases, self.namespace) = (grant.terms, leases, namespace)
+        let counted: [WorkloadLease] = leases.indices.map { leases[$0].beyondRetry(among: leases[($0 + 1)...]) }
         let own: [Int] = leases.indices.filter { leases[$0].grant == grant.id && leases[$0].endedAt == nil }
         let seen: [WorkloadID: NamespaceSums.Workload]? =
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
-        leaving = LeavingPods(of: leases.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context)
+        leaving = LeavingPods(of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context)
         used.gpus = leaving.gpus
         for place in own {
-            let lease: WorkloadLease = leases[place]
+            let lease: WorkloadLease = counted[place]
             // Until a workload has been read, the pods with its name can be those of the one that it replaces.
             let hasPods: Bool =
                 seen?[lease.id]?.hasPods == true
@@ -159,6 +160,18 @@ extension WorkloadList {
 }
 
 extension WorkloadLease {
+    /// An unconfirmed creation needs only the room that a later attempt at its name lacks, because only one of them can exist.
+    fileprivate func beyondRetry(among later: ArraySlice<WorkloadLease>) -> WorkloadLease {
+        func isAttempt(_ lease: WorkloadLease) -> Bool {
+            lease.id == id && lease.grant == grant && lease.writer == nil && lease.endedAt == nil
+                && lease.isQueued != true
+        }
+        guard from == nil, isAttempt(self), let retry = later.last(where: isAttempt) else { return self }
+        var rest: WorkloadLease = self
+        rest.size = size?.combined(with: retry.size) { max(0, $0 - $1) }
+        return rest
+    }
+
     /// Returns a held workload to its queue.
     mutating func release() {
         if isHeld == true { (isHeld, isResumed, message) = (nil, true, nil) }
