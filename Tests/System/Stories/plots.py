@@ -57,7 +57,7 @@ NAMED = {
     "theft": Plot("theft", ""),
     **{name: Plot("leftover", name) for name in ("shared-task", "shared-lease", "two-agents")},
     **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout", "scratch")},
-    **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued")},
+    **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued", "corrected-try")},
     **{name: Plot("grant", name) for name in ("extension", "replay", "audited-grant")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
@@ -70,7 +70,7 @@ NAMED = {
     **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
     **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
     **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
-    **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge")},
+    **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge", "slow-undo", "early-growth")},
     **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
     **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace")},
 }

@@ -1,6 +1,6 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
-from api import make, require, until
+from api import Failure, make, require, until
 from team import Team, patiently
 
 
@@ -65,8 +65,28 @@ class RolloutStory(Team):
         until("it is paused", lambda: self.status(item)["observedGeneration"] == paused)
         self.waits(lambda: self.agent.patch(single, {"spec": {"replicas": 2}}))
 
-    def full_undo(self):
-        item, single = self.server("chat", 4), self.server("single", 1)
+    def slow_undo(self):
+        self.full_undo(grace=35)
+
+    def early_growth(self):
+        def scale(name, size):
+            self.server(name, 3)
+            target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+            return {"name": name, "target": target, "spec": {"replicas": size}}
+
+        changes = [scale("chat", 4), scale("search", 2)]
+        try:
+            self.request("grow-first", changes=changes)
+        except Failure as denial:
+            require("exceed the limit of 7" in str(denial), str(denial))
+        else:
+            raise Failure("a task was admitted whose first step cannot run")
+        changes[0]["dependsOn"] = ["search"]
+        task = self.request("shrink-first", changes=changes)
+        until("the task succeeds", lambda: self.status(task)["phase"] == "Succeeded", seconds=180, every=2)
+
+    def full_undo(self, grace=1):
+        item, single = self.server("chat", 4, grace), self.server("single", 1)
         self.set_image(self.admin, item)
         until("the rollout is stuck", lambda: self.status(item).get("updatedReplicas") == 2)
         self.waits(lambda: self.set_image(self.agent, single))

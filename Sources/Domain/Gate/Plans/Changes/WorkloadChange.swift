@@ -206,6 +206,7 @@ final class WorkloadChange: Sendable {
     /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
+        if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
         return most.after.gpusOutside(ofPods: change.surgePods)
     }
 

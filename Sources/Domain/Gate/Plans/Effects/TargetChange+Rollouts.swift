@@ -28,12 +28,19 @@ extension TargetChange {
                 of: kind, after, status: state.status, replicas: replicas,
                 isStatusCurrent: state.isStatusCurrent && !changesTemplate)
         else { return nil }
-        let kept: Int = podsWithNewTemplate
         // A Deployment also gives added replicas to its old ReplicaSets.
-        progress.outdated = min(progress.outdated, progress.existing - kept) + max(0, replicas - present)
+        progress.outdated = min(progress.outdated, progress.existing - podsWithNewTemplate) + max(0, replicas - present)
         progress.hasSlowPods = keepsOldPods
-        progress.isUndo = changesTemplate && !isWider && kept > 0
         return progress
+    }
+
+    /// Whether it returns to a revision that still runs, with no more pods than the unfinished rollout can have anyway.
+    var isUndoWithinRollout: Bool {
+        guard changesTemplate, state.isStatusCurrent, let progress = widenedRollout, podsWithNewTemplate > 0,
+            var present = RolloutProgress(of: kind, before, status: state.status)
+        else { return false }
+        present.hasSlowPods = progress.hasSlowPods
+        return progress.peak(scaledTo: mostPods(of: after)) <= present.peak(scaledTo: mostPods(of: before))
     }
 
     private var existingPods: Int { RolloutProgress.pods(in: state.status) }

@@ -13,6 +13,8 @@ struct WorkloadTotal {
     /// Why it is not known what the request adds.
     private(set) var unknownIncrease: ChangeProblem?
     private var keepsStoppedPods: Bool = false
+    /// What the changes so far add, and the most that they have added.
+    private var steps: (sum: Int128, peak: Int128) = (0, 0)
 
     /// - Parameter request: nil for the total as it is.
     init(
@@ -44,6 +46,11 @@ struct WorkloadTotal {
         after = survey.changes.isEmpty ? before : sums.after.total
         before.add(granted.total(.before))
         after.add(granted.total(.after))
+        // Each step of a task is checked again, so one that needs the GPUs of a later step would be held for ever.
+        if measure == .count(.gpus), steps.peak > max(0, steps.sum), request?.isManifest == false, !keepsStoppedPods {
+            after.add(HourlyCost(mostOf: [(amount: steps.peak - steps.sum, until: nil)]))
+            increase += steps.peak - steps.sum
+        }
         if measure == .count(.gpus), let grant = survey.grant, granted.countsRequested {
             // Its workloads count with their own GPUs later. A grant that could never use its GPUs would promise too much.
             after.add(HourlyCost(mostOf: [(amount: Int128(grant.addedGPUs), until: grant.reserve.until)]))
@@ -67,6 +74,10 @@ struct WorkloadTotal {
         let isOwn =
             workload.raises
             ? scope.counts(namespace: request.namespace, agent: request.agent?.name, task: request.taskName) : wasOwn
+        if isOwn, !workload.isWaiting {
+            steps.sum += values.after - values.before
+            steps.peak = max(steps.peak, steps.sum)
+        }
         let payer: String? = workload.raises ? request.taskName : workload.counted?.task
         if wasOwn, !granted.add(values.before, of: workload.counted?.task, in: request.namespace, to: [.before]) {
             sums.before.add(
