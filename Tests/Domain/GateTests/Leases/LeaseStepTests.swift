@@ -43,6 +43,15 @@ struct LeaseStepTests {
         #expect(world.replicas == 1 && world.lease.overdueAt == nil)
     }
 
+    @Test("an overdue end keeps its last known cost while the pods are unread")
+    func unreadCost() throws {
+        var world = LeaseWorld(lasting: 1)
+        let hourly = try Money(json: "6.88")
+        (world.halt, world.lease.hourly, world.lease.currency) = ("halted", hourly, "USD")
+        world.reachEnd()
+        #expect(world.lease.overdueAt != nil && world.lease.hourly == hourly && world.lease.currency == "USD")
+    }
+
     @Test("a relabeled Job ends by itself only if it has left its owner", arguments: [true, false])
     func relabeled(hasLeft: Bool) {
         var world = LeaseWorld(.job)

@@ -245,11 +245,13 @@ package struct LeaseStep: Sendable {
     }
 
     private mutating func price(_ live: JSONValue, _ pods: LeasedPods?, _ costs: LeaseCosts?) {
+        // A new leader reads the pods late, and a notification that it sends meanwhile must still name the cost.
+        guard let costs else { return }
         var (id, size) = (lease.id, max(live.number(at: "spec", "replicas"), live.number(at: "spec", "parallelism")))
         if let target = live["spec"]?.scaleTarget {
             (id, size) = (target, live.number(at: "status", "currentReplicas"))
         }
-        (lease.hourly, lease.currency) = (costs?.hourly(of: id), costs?.currency)
+        (lease.hourly, lease.currency) = (costs.hourly(of: id), costs.currency)
         guard lease.ending.isCreated != true, let lasting = lease.ending.patch.compactMap(\.value.integerValue).max()
         else { return }
         let all = Int64(max(1, size + (pods?.surplus.count ?? 0)))
