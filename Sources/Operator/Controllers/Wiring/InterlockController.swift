@@ -135,6 +135,9 @@ public final class InterlockController: Service {
         controllers.connect(to: schedules, cluster)
         controllers.connect(to: capacity, cluster)
         escalations.watch(cluster)
+        services.context.orphanedRegressions.onChange { [weak escalations] in
+            escalations?.check(.controller, uid: EscalationSubject.controllerUID)
+        }
         health.onObservation { [escalations] _, changed in escalations.check(stuck: changed) }
         // Connect this after the notifications, which must see a change before its task is deleted.
         controllers.connectRetention(cluster)

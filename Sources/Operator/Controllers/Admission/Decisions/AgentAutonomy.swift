@@ -92,7 +92,10 @@ struct AgentAutonomy: Sendable {
     /// - Returns: the regression as it is stored; nil if it was counted before.
     func count(_ regression: Regression, of key: ObjectKey) async throws -> Regression? {
         for _ in 0..<5 {
-            guard let agent = try await liveAgent(key) else { return regression }
+            guard let agent = try await liveAgent(key) else {
+                context.orphanedRegressions.add(regression, of: key.name)
+                return regression
+            }
             var next: AgentConfigStatus = agent.status
             guard let stored = next.add(regression, breakers: breakers) else { return nil }
             markBreakers(of: agent, &next, at: regression.at)

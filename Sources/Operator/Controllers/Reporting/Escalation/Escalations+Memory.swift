@@ -32,7 +32,11 @@ extension Escalations {
         work.isSaving = true
         work.saved = memory
         start { [self] in
-            let isDone = await write(memory, to: reference, through: client)
+            // A shutdown must not cancel it. With a write of unknown outcome, the leader cannot release its lease, and
+            // agents cannot write until that has expired.
+            let isDone: Bool = await Waiting.withGrace(.seconds(5)) { [self] in
+                await write(memory, to: reference, through: client)
+            }
             // Waits, so that many changes become one write.
             do { try await clock.sleep(for: isDone ? .seconds(1) : .seconds(30)) } catch { return }
             withInbox { $0.isSaved = isDone }

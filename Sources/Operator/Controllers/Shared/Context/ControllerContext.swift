@@ -20,6 +20,7 @@ struct ControllerContext: Sendable {
     let grantTurns: GrantTurns = GrantTurns()
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let regressionWarnings: RegressionWarnings = RegressionWarnings()
+    let orphanedRegressions: OrphanedRegressions = OrphanedRegressions()
     let recentEvictions: RecentEvictions = RecentEvictions()
     let policyLists: PolicyLists = PolicyLists()
     /// Nil without a journal.

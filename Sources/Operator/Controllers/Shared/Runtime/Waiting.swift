@@ -17,4 +17,19 @@ enum Waiting {
             return nil
         }.value
     }
+
+    /// Passes the caller's cancellation on to `work` only after this time.
+    static func withGrace<Result: Sendable>(_ grace: Duration, for work: @escaping @Sendable () async -> Result) async
+        -> Result
+    {
+        let task: Task<Result, Never> = Task { await work() }
+        return await withTaskCancellationHandler {
+            await task.value
+        } onCancel: {
+            Task {
+                try await Task.sleep(for: grace)
+                task.cancel()
+            }
+        }
+    }
 }

@@ -1,4 +1,3 @@
-import Controllers
 import DevCluster
 import FoundationEssentials
 import HTTPServer
@@ -9,6 +8,8 @@ import KubeCore
 import KubeRuntime
 import Synchronization
 import Testing
+
+@testable import Controllers
 
 @Suite("Escalations from objects to receivers", .timeLimit(.minutes(10)))
 struct EscalationScenarioTests {
@@ -119,6 +120,38 @@ struct EscalationScenarioTests {
                 }
             }
         }
+    }
+
+    @Test("a regression is sent although its AgentConfig was deleted")
+    func orphanedRegression() async throws {
+        try await run { stage in
+            try await stage.cluster.withController(
+                configuration: stage.configuration(), clock: ContinuousClock(), now: { .systemNow() },
+                using: { controller in
+                    try await stage.scenario.setUp()
+                    try await stage.policy()
+                    var regression = Regression()
+                    (regression.namespace, regression.name, regression.at) = (Scenario.namespace, "web", .systemNow())
+                    (regression.writes, regression.policies) = (["1"], ["guard"])
+                    let autonomy = controller.writes.judge(through: nil).pipeline.autonomy
+                    _ = try await autonomy.count(regression, of: stage.scenario.key("deleted"))
+                    await stage.receiver.wait(for: 1)
+                    #expect(
+                        stage.receiver.messages.map { [$0.body["reason"], $0.body["agent"]] } == [
+                            ["Regressed", "deleted"]
+                        ])
+                })
+        }
+    }
+
+    @Test("the write of what was sent outlasts a shutdown, but not for ever")
+    func grace() async {
+        await Task {
+            withUnsafeCurrentTask { $0?.cancel() }
+            #expect(await Waiting.withGrace(.seconds(600)) { !Task.isCancelled })
+            #expect(
+                await Waiting.withGrace(.zero) { (try? await poll("nothing") { false }) == nil && Task.isCancelled })
+        }.value
     }
 
     @Test("many refused tasks of one requester send one message")

@@ -28,20 +28,7 @@ extension AgentConfig {
 
     /// One escalation for each regression, for the policies that matched its writes.
     func regressionEscalations(to routes: [EscalationRoute]) -> [EscalationOccasion] {
-        status.regressions.map { regression in
-            var escalation = EscalationMessage(
-                .regressed, of: regression.workload, at: regression.at, message: regression.message)
-            if let until = regression.breakers.compactMap(\.until).max() {
-                escalation.message += ". Its circuit breaker is now open, so its writes require approval until \(until)"
-            }
-            escalation.agent = metadata.name
-            escalation.requester = regression.user
-            escalation.command = "kubectl interlock \(regression.rollbackArguments)"
-            return EscalationOccasion(
-                escalation, topic: regression.writes.joined(separator: " "),
-                routes: routes.filter { regression.policies.contains($0.policy) }
-            ) { _ in regression.at }
-        }
+        status.regressions.map { $0.escalation(of: metadata.name, to: routes) }
     }
 
     /// One escalation each time that a circuit breaker stops the agent, for the policy of that breaker.
@@ -59,5 +46,20 @@ extension AgentConfig {
                 since
             }
         }
+    }
+}
+
+extension Regression {
+    func escalation(of agent: String, to routes: [EscalationRoute]) -> EscalationOccasion {
+        var escalation = EscalationMessage(.regressed, of: workload, at: at, message: message)
+        if let until = breakers.compactMap(\.until).max() {
+            escalation.message += ". Its circuit breaker is now open, so its writes require approval until \(until)"
+        }
+        escalation.agent = agent
+        escalation.requester = user
+        escalation.command = "kubectl interlock \(rollbackArguments)"
+        return EscalationOccasion(
+            escalation, topic: writes.joined(separator: " "), routes: routes.filter { policies.contains($0.policy) }
+        ) { _ in at }
     }
 }

@@ -48,6 +48,9 @@ extension EscalationSource {
                 let deployment = ObjectReference(
                     apiVersion: "apps/v1", kind: "Deployment", namespace: namespace, name: "interlock")
                 return stuck().escalations(about: .controller, deployment, to: routes.map(\.route))
+                    + context.orphanedRegressions.entries(at: now).map {
+                        $1.escalation(of: $0, to: routes.map(\.route))
+                    }
             }
         }
         subjects = {
