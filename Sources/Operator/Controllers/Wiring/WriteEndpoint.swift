@@ -145,15 +145,16 @@ final class WriteEndpoint: Sendable {
             return services.context.cluster.notReadyReason().map(WriteAnswer.undecided)
                 ?? WriteAnswer(refusal: WebhookProbeRequest.answer)
         }
-        let judge = judge(through: lead?.client)
+        var judge: WriteJudge = judge(through: lead?.client)
         // After its timeout, the API server tells the agent neither why nor what to do, and fails even an audited write.
         let limit: Duration =
             review.isOnlyAudited(in: services.context.cluster) ? Self.auditTimeout : Self.timeout - .seconds(1)
+        judge.hasTimedOut = { .now - start > limit - .milliseconds(500) }
         let answer: WriteAnswer? =
-            await Waiting.atMost(max(.zero, limit - (.now - start))) { () -> WriteAnswer? in
+            await Waiting.atMost(max(.zero, limit - (.now - start))) { [judge] () -> WriteAnswer? in
                 guard let lead else { return await judge.answer(review) }
                 return try? await lead.term.perform { await judge.answer(review) }
-            } ?? undecided(review, because: "the API server has not answered the controller's requests in time")
+            } ?? undecided(review, because: WriteJudge.lateness)
         // Check the term again. A write that reserves nothing never passes the client's fence, and a new leader may
         // have seen a halt by now.
         return lead?.term.isValid != false && state.withLock { $0.phase != .closed } ? answer : nil

@@ -110,20 +110,23 @@ extension WriteJudge {
     }
 
     /// Stores the step only on a version in which it is still pending, so its write is allowed only once.
-    ///
-    /// Helm sends several writes of one task at once. If each conflict repeated the decision, the last one would time out.
     private func save(_ step: StepStatus, at index: Int, of judged: AgentTask) async throws -> StatusWrite {
-        var task: AgentTask = judged
-        for _ in 0..<(2 * judged.status.steps.count) {
-            var status: AgentTaskStatus = task.status
-            status.steps[index] = step
-            if try await context.write(status, of: task) == .written { return .written }
-            guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: task.key))
-            else { break }
-            task = try AgentTask(json: json)
-            guard task.hasSameTerms(as: judged), task.status.steps[index] == judged.status.steps[index] else { break }
+        let pending: StepStatus = judged.status.steps[index]
+        let update: TaskUpdates.Update = try await context.taskUpdates.update(judged.key, in: context) {
+            if !hasTimedOut(), $0.hasSameTerms(as: judged), $0.status.steps[index] == pending {
+                $0.status.steps[index] = step
+            }
         }
-        return .outdated
+        guard hasTimedOut() else { return update == nil ? .outdated : .written }
+        // The agent gets a refusal, and the write of a role or a Secret leaves no trace that would free its approval later.
+        if update != nil {
+            _ = try await context.taskUpdates.update(judged.key, in: context) {
+                if $0.hasSameTerms(as: judged), $0.status.steps[index].attempts == step.attempts {
+                    $0.status.steps[index] = pending
+                }
+            }
+        }
+        throw ControllerError.blocked(Self.lateness)
     }
 
     /// Creates the task for a write, unless there is one, and tells the agent how to wait for it.

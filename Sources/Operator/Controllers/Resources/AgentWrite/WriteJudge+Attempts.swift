@@ -47,7 +47,7 @@ extension WriteJudge {
         try await pipeline.ledgers.updateWorkloads { $0.moveCreation(from: old, to: new, at: context.now()) }
         guard let grant else { return }
         try await context.grantTurns.lock(of: write.namespace).withLock {
-            _ = try await updateTask(ObjectKey(namespace: write.namespace, name: grant)) {
+            _ = try await context.taskUpdates.update(ObjectKey(namespace: write.namespace, name: grant), in: context) {
                 $0.status.grant?.moveCreation(from: old, to: new)
             }
         }
@@ -56,7 +56,7 @@ extension WriteJudge {
     private func settleStep(
         of key: ObjectKey, holding attempt: WriteAttempt, of write: AgentWrite, as outcome: AttemptOutcome
     ) async throws {
-        let update = try await updateTask(key) { task in
+        let update = try await context.taskUpdates.update(key, in: context) { task in
             let name: String? = write.step(in: task)
             for (index, step) in task.status.steps.enumerated() where step.name == name && step.attempt == attempt {
                 task.status.steps[index] = WriteMachine.settled(step, of: write.write.target, as: outcome)
@@ -66,23 +66,6 @@ extension WriteJudge {
         if let (task, status) = update, status.steps.count > 1 {
             context.record(task, TaskEvents.between(task.status, status))
         }
-    }
-
-    /// - Returns: the task as it was, and its new status; nil if it is gone or unchanged.
-    private func updateTask(_ key: ObjectKey, _ change: (inout AgentTask) -> Void) async throws -> (
-        AgentTask, AgentTaskStatus
-    )? {
-        guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
-            return nil
-        }
-        let task = try AgentTask(json: json)
-        var changed: AgentTask = task
-        change(&changed)
-        guard changed.status != task.status else { return nil }
-        guard try await context.write(changed.status, of: task) != .outdated else {
-            throw ControllerError.outdatedRead("AgentTask \(key)")
-        }
-        return (task, changed.status)
     }
 }
 

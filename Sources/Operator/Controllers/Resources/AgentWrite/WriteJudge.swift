@@ -10,11 +10,14 @@ import Planning
 struct WriteJudge: Sendable {
     /// How long a write waits for a list. The first pod or policy that needs a kind starts one, which is usually short.
     static let listPatience: Duration = .seconds(5)
+    static let lateness: String = "the API server has not answered the controller's requests in time"
 
     let pipeline: AdmissionPipeline
     let clock: any Clock<Duration>
     /// The address of a task's page; nil without a console.
     let link: @Sendable (ObjectKey) -> String?
+    /// Whether the agent would no longer get the answer.
+    var hasTimedOut: @Sendable () -> Bool = { false }
 
     var context: ControllerContext { pipeline.context }
     var admission: AdmissionService { pipeline.admission }
@@ -24,9 +27,11 @@ struct WriteJudge: Sendable {
         var answer: WriteAnswer = await answer(withoutRegressions: review)
         // Helm shows no warnings about its release records.
         guard !review.isOfHelmHistory else { return answer }
+        let regressions: [Regression] =
+            context.cluster.agents(ofUser: review.user).flatMap(\.status.regressions)
+            + context.orphanedRegressions.entries(at: context.now()).map(\.regression).filter { $0.user == review.user }
         answer.warnings += context.regressionWarnings.take(
-            from: context.cluster.agents(ofUser: review.user).flatMap(\.status.regressions), isDryRun: review.isDryRun,
-            at: context.now())
+            from: regressions, isDryRun: review.isDryRun, at: context.now())
         return answer
     }
 

@@ -21,6 +21,7 @@ struct ControllerContext: Sendable {
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let regressionWarnings: RegressionWarnings = RegressionWarnings()
     let orphanedRegressions: OrphanedRegressions = OrphanedRegressions()
+    let taskUpdates: TaskUpdates = TaskUpdates()
     let recentEvictions: RecentEvictions = RecentEvictions()
     let policyLists: PolicyLists = PolicyLists()
     /// Nil without a journal.

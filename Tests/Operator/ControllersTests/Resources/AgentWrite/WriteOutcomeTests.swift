@@ -196,4 +196,23 @@ struct WriteOutcomeTests {
                 record.status.writes.map(\.allowedBy).sorted() == ["policy guard (Revert)", "policy guard (Scale)"])
         }
     }
+
+    @Test("a write whose answer comes too late keeps its approval", arguments: [0, 1])
+    func lateAnswer(checksInTime: Int) async throws {
+        try await WriteStage.run(policy: Self.asks) { stage in
+            try await stage.write(Self.four)
+            let task = try await stage.approve()
+            try await ControllerCaches.catchUp()
+            let old = try #require(try await stage.cluster.access.get(stage.reference("chat")))
+            let review = try stage.review(
+                "UPDATE", about: "chat", WriteStage.deployment,
+                ["oldObject": old, "object": old.merging(patch: Self.four)])
+            var judge = stage.controller.writes.judge(through: nil)
+            let checks = Atomic(0)
+            judge.hasTimedOut = { checks.add(1, ordering: .relaxed).newValue > checksInTime }
+            #expect(await judge.answer(review).refusal?.code == 503)
+            #expect(try await stage.cluster.read(AgentTask.self, task.key)?.status.steps.map(\.phase) == [.pending])
+            #expect(try await stage.write(Self.four))
+        }
+    }
 }
