@@ -288,6 +288,20 @@ def rollout(place, browser):
         wait("the rollback", lambda: state()["phase"] == "RolledBack")
 
 
+def direct_write(place, browser):
+    records = json.loads(place.kubectl("get", "verdictrecords", "-A", "-o", "json"))["items"]
+    namespace, write = next(
+        (record["metadata"]["namespace"], write)
+        for record in records
+        for write in record.get("status", {}).get("writes", [])
+        if write.get("observation", {}).get("result") == "Regressed"
+    )
+    with step("a direct write is rolled back"), visit(place, browser, f"/writes/{namespace}/{write['id']}") as page:
+        expect(page.locator("main")).not_to_contain_text("Undone")
+        assert submit(page, "Roll back") == 200
+        expect(page.locator("main")).to_contain_text("Undone")
+
+
 def halt(place, browser):
     with step("the switch stops everything, and every page says so"), visit(place, browser, "/halt") as page:
         assert submit(page, "Halt now", "INC-4212") == 200
@@ -318,6 +332,7 @@ PARTS = [
     deletion,
     decisions,
     rollout,
+    direct_write,
     halt,
 ]
 if chosen := [part for part in PARTS if is_chosen(part.__name__)]:

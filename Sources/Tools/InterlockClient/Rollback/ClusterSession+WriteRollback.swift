@@ -98,7 +98,15 @@ extension ClusterSession {
         if let name = RollbackNeighbors.secrets(restoredBy: step.reversal).first(where: step.changedSecrets.contains) {
             step.obstacle = "it would need the earlier content of the Secret \(name), which cannot be restored"
         }
-        guard step.changesObject else { return step }
+        guard step.changesObject else {
+            if let live = step.live, step.remainders.isEmpty, let time = step.podValuesWrittenAt {
+                step.stuckPods = (try await list(.pod) ?? []).map(PodView.init).filter {
+                    RollbackNeighbors.isStuck($0, after: planned.writes)
+                        && RollbackNeighbors.isBehind($0, live, of: write.kind, writtenAt: time)
+                }
+            }
+            return step
+        }
         if RollbackNeighbors.leavesPods(step.reversal, of: write.kind) {
             let pods: [PodView]? = try await list(.pod)?.map(PodView.init)
             step.stuckPods = (pods ?? []).filter { RollbackNeighbors.isStuck($0, after: step.writes) }
@@ -132,7 +140,7 @@ extension ClusterSession {
     }
 
     private func replaceStuckPods(of step: WriteRollback) async throws {
-        guard step.changesObject, !step.stuckPods.isEmpty, let kind = step.kind else { return }
+        guard step.hasWork, !step.stuckPods.isEmpty, let kind = step.kind else { return }
         // Until its controller has seen the restored template, a workload would create the same pod again.
         if step.writes[0].kind != .configMap {
             _ = try await wait(for: kind, namespace: step.namespace, name: step.writes[0].name, limit: .seconds(10)) {
@@ -192,10 +200,7 @@ extension ClusterSession {
                 return
             }
         }
-        let metadata: JSONValue? = live?["metadata"]
-        step.version = DeletePreconditions(
-            uid: metadata?["uid"]?.stringValue, resourceVersion: metadata?["resourceVersion"]?.stringValue)
-        step.release = metadata?[path: "annotations", "meta.helm.sh/release-name"]?.stringValue
+        step.live = live
         step.reversal = WriteReversal(
             of: step.writes, live: live, holders: step.writes[0].keyHolders(in: step.namespace, among: holders),
             replaced: step.replaced, needed: step.needed)

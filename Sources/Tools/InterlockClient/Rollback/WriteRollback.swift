@@ -17,15 +17,15 @@ package struct WriteRollback: Sendable {
     let changedSecrets: Set<String>
     /// The arguments of a rollback that includes the later writes to the same fields; nil if there are none.
     let withLaterWrites: String?
+    /// When an agent last wrote these fields, if they can leave failing pods behind.
+    let podValuesWrittenAt: Timestamp?
     /// The paths of fields that must stay, each with the workload that needs it.
     var needed: [String: String] = [:]
     package internal(set) var reversal: WriteReversal = WriteReversal(of: [], live: nil, holders: nil)
     /// Why nothing is written to the object, whatever `reversal` says.
     var obstacle: String?
     var kind: ResourceKind?
-    var version: DeletePreconditions = DeletePreconditions()
-    /// The Helm release that the object belongs to.
-    var release: String?
+    var live: JSONValue?
     /// Pods that are deleted afterward, because nothing else would give them the restored values.
     var stuckPods: [PodView] = []
     /// Whether the user may not list the pods.
@@ -35,13 +35,22 @@ package struct WriteRollback: Sendable {
 
     package var title: String { "\(writes[0].title) in \(namespace)" }
     package var changesObject: Bool { action != .none }
+    /// Whether it changes the object or replaces pods.
+    package var hasWork: Bool { changesObject || (obstacle == nil && !stuckPods.isEmpty) }
     package var deletesObject: Bool { action == .delete }
     var action: WriteReversal.Action { obstacle == nil ? reversal.action : .none }
+
+    var version: DeletePreconditions {
+        DeletePreconditions(
+            uid: live?[path: "metadata", "uid"]?.stringValue,
+            resourceVersion: live?[path: "metadata", "resourceVersion"]?.stringValue)
+    }
 
     package var text: String {
         switch action {
         case .restore: "restores the previous values"
         case .delete: "deletes it, because the agent created it"
+        case .none where hasWork: "has its previous values, but not all its pods do"
         case .none: remainders.isEmpty ? "nothing is left to restore" : "is kept"
         }
     }
@@ -72,11 +81,11 @@ package struct WriteRollback: Sendable {
         if ([obstacle ?? ""] + needed.values).contains(where: { $0.hasPrefix("Pod ") }) {
             notes.append("Repeat the rollback when that pod has been replaced.")
         }
-        guard changesObject else { return notes }
-        if !stuckPods.isEmpty {
+        if hasWork, !stuckPods.isEmpty {
             let names: String = stuckPods.map(\.name).inWords
             notes.append("These pods started after the writes and are not ready, so they are replaced: \(names).")
         }
+        guard changesObject else { return notes }
         if changesTemplate, reversal.after?[path: "spec", "strategy", "type"] == "Recreate" {
             notes.append("Its strategy is Recreate, so all its pods stop before their replacements start.")
         }
@@ -91,7 +100,7 @@ package struct WriteRollback: Sendable {
         if writes[0].kind == .configMap, !deletesObject {
             notes.append("Ready pods that read it only at their start keep the current values until they restart.")
         }
-        if let release {
+        if let release = live?[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue {
             notes.append(
                 "It belongs to the Helm release \(release), whose next upgrade may conflict with this edit. If Helm made the writes, prefer helm \(deletesObject ? "rollback or helm uninstall" : "rollback")."
             )
@@ -131,7 +140,9 @@ package struct WriteRollback: Sendable {
             return WriteRollback(
                 namespace: oldest.namespace, writes: entries.map(\.write), replaced: replaced?.write.title,
                 changedSecrets: Set(secrets.map(\.write.name)),
-                withLaterWrites: later.isEmpty ? nil : wider.rollbackArguments)
+                withLaterWrites: later.isEmpty ? nil : wider.rollbackArguments,
+                podValuesWrittenAt: (later + entries).map(\.write).filter(RollbackNeighbors.mayLeavePods).map(\.at)
+                    .max())
         }
         func isEarly(_ step: WriteRollback) -> Bool {
             step.writes[0].kind == .configMap && step.writes.allSatisfy { $0.verb == .update }
@@ -143,8 +154,9 @@ package struct WriteRollback: Sendable {
 extension [WriteRollback] {
     /// Equal for two rollbacks that write the same. It includes the UIDs, so that it confirms no guess at a hidden value.
     package var digest: String {
-        let actions: [JSONValue] = filter(\.changesObject).map { step in
-            guard case .restore(let patch) = step.reversal.action else { return [.string(step.version.uid ?? "")] }
+        let actions: [JSONValue] = filter(\.hasWork).map { step in
+            let patch: JSONValue =
+                if case .restore(let patch) = step.action { patch } else { .bool(step.deletesObject) }
             return [.string(step.version.uid ?? ""), patch, step.stuckPods.map(\.name).json]
         }
         return ContentDigest.sha256(.array(actions))

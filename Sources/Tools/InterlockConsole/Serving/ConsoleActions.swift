@@ -110,7 +110,7 @@ struct ConsoleActions: Sendable {
             do { try await session.apply(step) } catch { failures.append((step.title, ClientError(error))) }
         }
         guard let first = failures.first else { return }
-        let others: String = failures.count < steps.count(where: \.changesObject) ? "; the others were rolled back" : ""
+        let others: String = failures.count < steps.count(where: \.hasWork) ? "; the others were rolled back" : ""
         throw ClientError(
             first.error.kind,
             "\(failures.map(\.title).inWords) could not be rolled back completely: \(first.error.message)\(others)")

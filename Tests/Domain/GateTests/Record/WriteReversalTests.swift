@@ -344,4 +344,20 @@ struct WriteReversalTests {
         let reversal = WriteReversal(of: life.writes, live: life.live, holders: Self.holders)
         #expect(RollbackNeighbors.leavesPods(reversal, of: life.writes[0].kind) == (strategy == "OnDelete"))
     }
+
+    @Test("a pod is behind its restored ConfigMap only if it is older", arguments: ["00", "10", "20"])
+    func behind(second: String) throws {
+        func time(_ second: String) -> JSONValue { .string("2027-01-01T00:00:\(second)Z") }
+        let pod = PodView(["metadata": ["creationTimestamp": time(second)]])
+        for (byPerson, byAgent) in [("10", "00"), ("00", "10")] {
+            let writers: JSONValue = [
+                ["time": time(byPerson), "fieldsV1": ["f:data": [:]]],
+                ["time": time("30"), "fieldsV1": ["f:metadata": [:]]],
+            ]
+            let isBehind = RollbackNeighbors.isBehind(
+                pod, ["metadata": ["managedFields": writers]], of: .configMap,
+                writtenAt: try Timestamp(json: time(byAgent)))
+            #expect(isBehind == (second == "00"))
+        }
+    }
 }

@@ -110,6 +110,34 @@ package enum RollbackNeighbors {
             && (kind == .statefulSet || reversal.after?[path: "spec", "updateStrategy", "type"] == "OnDelete")
     }
 
+    /// Whether a pod still has values that its object has lost since, as after the agent's own undo.
+    ///
+    /// - Parameter writtenAt: the time of the latest recorded write to those values. The removal of a key leaves no time in the object.
+    package static func isBehind(_ pod: PodView, _ live: JSONValue, of kind: TargetKind, writtenAt: Timestamp) -> Bool {
+        let metadata: JSONValue? = live["metadata"]
+        switch kind {
+        case .configMap:
+            let writers: [JSONValue] = (metadata?["managedFields"]?.arrayValue ?? []).filter {
+                $0[path: "fieldsV1", "f:data"] != nil || $0[path: "fieldsV1", "f:binaryData"] != nil
+            }
+            let times: [Timestamp] = writers.compactMap { PodView.time($0["time"]) } + [writtenAt.withoutFraction]
+            return times.contains { $0 > pod.createdAt ?? $0 }
+        case .statefulSet:
+            return live[path: "status", "updateRevision"]?.stringValue.map { $0 != pod.revision } == true
+        case .daemonSet:
+            return live[path: "spec", "updateStrategy", "type"] == "OnDelete"
+                && metadata?[path: "annotations", "deprecated.daemonset.template.generation"]?.stringValue
+                    != pod.label("pod-template-generation")
+        default: return false
+        }
+    }
+
+    /// Whether a write can leave failing pods that nothing replaces, even when its values are gone.
+    package static func mayLeavePods(_ write: RecordedWrite) -> Bool {
+        [.configMap, .statefulSet, .daemonSet].contains(write.kind)
+            && write.changes.contains { ["/data", "/binaryData", "/spec/template"].contains(where: $0.path.hasPrefix) }
+    }
+
     /// Whether a pod is not ready, started with the values of the writes, and has a controller that will replace it.
     ///
     /// - Parameter writes: to one object, the latest first.

@@ -84,7 +84,7 @@ struct WriteRollbackPage {
             "Roll back", id: "undo",
             steps.isEmpty
                 ? [ConsoleParts.quiet("No recorded write matches.")]
-                : parts + [steps.contains(where: \.changesObject) ? form : result])
+                : parts + [steps.contains(where: \.hasWork) ? form : result])
     }
 
     private var result: HTML {

@@ -49,7 +49,7 @@ extension RollbackCommand {
         terminal.lines(WriteRollbackReport(steps).lines(on: terminal))
         let gaps: [String] = passed.gaps + (scope.limit.map { ["you can list writes only \($0)"] } ?? [])
         for gap in gaps { Terminal.writeError("interlock: warning: writes may be missing: \(printable(gap))") }
-        let changing: [WriteRollback] = steps.filter(\.changesObject)
+        let changing: [WriteRollback] = steps.filter(\.hasWork)
         var incomplete: Int = steps.count { !$0.remainders.isEmpty }
         if isDryRun {
             terminal.line("Nothing was written (dry run).")
@@ -61,7 +61,9 @@ extension RollbackCommand {
             for step in changing {
                 do {
                     try await session.apply(step)
-                    terminal.line("\(step.deletesObject ? "Deleted" : "Written"): \(printable(step.title)).")
+                    let result: String =
+                        step.deletesObject ? "Deleted" : step.changesObject ? "Written" : "Pods replaced"
+                    terminal.line("\(result): \(printable(step.title)).")
                 } catch {
                     if step.remainders.isEmpty { incomplete += 1 }
                     Terminal.writeError(
