@@ -50,7 +50,7 @@ rules:
 # The record of verdicts in each namespace.
 - apiGroups: [interlock.dev]
   resources: [verdictrecords]
-  verbs: [get, create]
+  verbs: [get, list, create]
 - apiGroups: [interlock.dev]
   resources: [verdictrecords/status]
   verbs: [patch]

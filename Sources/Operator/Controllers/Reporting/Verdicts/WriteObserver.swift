@@ -113,9 +113,8 @@ actor WriteObserver {
 
     /// The writes that the records show as being observed, the oldest first.
     private func openWrites(_ context: ControllerContext) async throws -> [(namespace: String, write: RecordedWrite)] {
-        let agents: [AgentConfig] = context.cluster.agents.store.objects.compactMap(\.value)
         var found: [(namespace: String, write: RecordedWrite)] = []
-        for namespace in Set(agents.filter { !$0.spec.users.isEmpty }.flatMap(context.cluster.namespaces(of:))) {
+        for namespace in try await namespacesWithRecords(context) {
             let key = ObjectKey(namespace: namespace, name: VerdictRecord.name)
             guard let json = try await context.client.get(ResourceReference(kind: VerdictRecord.kind, key: key))
             else { continue }
@@ -123,6 +122,19 @@ actor WriteObserver {
             found += writes.reversed().filter { $0.observation?.result == .observing }.map { (namespace, $0) }
         }
         return found
+    }
+
+    /// A record outlasts its agent. The role of an earlier release cannot list records, and finds those of the present agents.
+    private func namespacesWithRecords(_ context: ControllerContext) async throws -> Set<String> {
+        do {
+            return Set(
+                try await context.client.metadata(of: VerdictRecord.kind).compactMap {
+                    $0[path: "metadata", "namespace"]?.stringValue
+                })
+        } catch let status as Status where status.hasCode(.forbidden, .notFound) {
+            let agents: [AgentConfig] = context.cluster.agents.store.objects.compactMap(\.value)
+            return Set(agents.filter { !$0.spec.users.isEmpty }.flatMap(context.cluster.namespaces(of:)))
+        }
     }
 
     private func read(_ watched: inout Watched, in namespace: String, _ context: ControllerContext) async {

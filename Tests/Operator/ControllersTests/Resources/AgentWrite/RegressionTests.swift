@@ -97,4 +97,36 @@ struct RegressionTests {
             }
         }
     }
+
+    @Test("a new leader reports the regression of a removed agent, and warns that agent")
+    func removedAgent() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let record = ObjectKey(namespace: Scenario.namespace, name: VerdictRecord.name)
+            try await WriteStage.lead(leases) { stage in
+                try await stage.setUp()
+                let allow = try [Allowance](json: [["actions": ["SetImage"]]])
+                try await stage.policy { $0.allow = allow }
+                _ = try await stage.cluster.access.mergeStatus(
+                    stage.reference("chat"), ["status": ["replicas": 2, "readyReplicas": 2]])
+                #expect(try await stage.write(Self.image("missing")))
+                try await stage.cluster.expect(VerdictRecord.self, record, to: "have the write's baseline") {
+                    $0.status.writes.first?.observation?.isMeasured == true
+                }
+                let agent = stage.reference(stage.scenario.agent, AgentConfig.kind)
+                let uid = try await stage.cluster.read(AgentConfig.self, agent.key)?.metadata.uid
+                try await stage.cluster.access.delete(agent, uid: try #require(uid), resourceVersion: nil)
+                _ = try await stage.cluster.expectObject(AgentConfig.kind, agent.key, to: "be gone") { $0 == nil }
+            }
+            try await addFailingPod(to: leases.cluster)
+            try await WriteStage.lead(leases) { stage in
+                try await ControllerCaches.catchUp()
+                await stage.controller.observer?.round()
+                try await leases.clock.advance(by: .seconds(40))
+                await stage.controller.observer?.round()
+                _ = try await stage.cluster.expectAny(.event, "the report") { $0["reason"] == "Regressed" }
+                #expect(
+                    try await stage.attempt(Self.image("1")).answer.warnings.contains { $0.contains("cannot pull") })
+            }
+        }
+    }
 }
