@@ -24,6 +24,16 @@ struct WhyTests {
         ReportReader(user: "bob", approval: eligibility, denial: eligibility)
     }
 
+    @Test("a grant says that its bill can grow only while its pods are late", arguments: [nil, "Job a: overdue"])
+    func lateGrant(delay: String?) {
+        let task = ApprovingFixture.task {
+            $0.status.grant = GrantStatus()
+            $0.status.grant?.delay = delay
+        }
+        let lines = WhyReport(terminal: RecordedOutput().terminal, reader: nil).lines(for: GuardedObject(task))
+        #expect(lines.contains { $0.contains("the bill can exceed this plan") } == (delay != nil))
+    }
+
     static let cases: [Case] = [
         Case(
             testDescription: "an approver gets the exact commands", reader: reader(.counts(["gpu-guard/gpu-class"])),
