@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// A write as a task stores it: a patch, and the digest of the object that it is for.
 extension ObjectWrite {
@@ -155,6 +156,27 @@ extension ObjectWrite {
 extension RequestedWrite {
     /// Whether it creates a hook of a Helm release. Helm first deletes the hook of an earlier revision.
     package var createsHook: Bool { verb == .create && ObjectWrite.applying(patch, to: [:])?.isHelmHook == true }
+
+    /// The differences between those earlier images and the images of this creation that have the same repository.
+    package func imageChanges(from earlier: [String]) -> [FieldDifference] {
+        (ObjectWrite.applying(patch, to: [:])?.containerImages ?? []).flatMap { new in
+            earlier.filter { FieldTopic.tags($0, new) != nil || $0.prefix { $0 != "@" } == new.prefix { $0 != "@" } }
+                .map { old in
+                    var field = FieldDifference()
+                    (field.path, field.from, field.to) = ("/image", .string(old), .string(new))
+                    return field
+                }
+        }
+    }
+}
+
+extension JSONValue {
+    /// Of a whole object, wherever its kind keeps its containers.
+    package var containerImages: [String] {
+        let children: [JSONValue] = arrayValue ?? objectValue?.map(\.value) ?? []
+        let own: [String] = PodView(["spec": self]).containerSpecs.compactMap { $0["image"]?.stringValue }
+        return own + children.flatMap(\.containerImages)
+    }
 }
 
 extension ObjectWrite {

@@ -30,9 +30,11 @@ struct HelmPlanner: Sendable {
         (policies, self.namespace) = (context.cluster.policySetNow, namespace)
     }
 
-    /// Without those that change nothing.
-    func writes(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> [ObjectWrite] {
-        let (before, failed) = try await manifests(before: command, of: release)
+    /// - Returns: the writes that change something, and the other images that the hooks of an upgrade have in its rollback.
+    func writes(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> (
+        writes: [ObjectWrite], rollbackImages: [String]
+    ) {
+        let (before, failed, rollbackHooks) = try await manifests(before: command, of: release)
         let steps: [HelmStep] = try HelmStep.all(
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
             hooks: release.hookDocuments(of: command))
@@ -45,7 +47,11 @@ struct HelmPlanner: Sendable {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
-        return writes
+        let images: [String] = steps.map(\.manifest).filter(\.isHelmHook).flatMap(\.containerImages)
+        guard command == .upgrade, !images.isEmpty else { return (writes, []) }
+        var parser = HelmParser()
+        let earlier: [String] = try parser.objects(in: rollbackHooks).flatMap(\.containerImages)
+        return (writes, Set(earlier).subtracting(images).sorted())
     }
 
     private static func kindName(of manifest: JSONValue) -> [String] {
@@ -54,10 +60,10 @@ struct HelmPlanner: Sendable {
 
     /// The manifest with which Helm compares the new one, and that of the last attempt if it has failed.
     private func manifests(before command: HelmRelease.Command, of release: HelmRelease) async throws -> (
-        compared: [HelmDocument], failed: [HelmDocument]?
+        compared: [HelmDocument], failed: [HelmDocument]?, rollbackHooks: [HelmDocument]
     ) {
         guard command == .upgrade || command == .rollback else {
-            return (command == .install ? [] : release.documents, nil)
+            return (command == .install ? [] : release.documents, nil, [])
         }
         var latest: [HelmDocument]?
         for revision in (max(1, release.revision - Self.longestSearch)..<release.revision).reversed() {
@@ -68,12 +74,12 @@ struct HelmPlanner: Sendable {
                 latest = try latest ?? HelmRelease(secret: secret).documents
                 continue
             }
-            let deployed: [HelmDocument] = try HelmRelease(secret: secret).documents
-            if command == .rollback, let latest { return (latest, deployed) }
-            return (deployed, latest)
+            let deployed = try HelmRelease(secret: secret)
+            if command == .rollback, let latest { return (latest, deployed.documents, []) }
+            return (deployed.documents, latest, deployed.hookDocuments(of: .rollback))
         }
         // Nothing was ever deployed, so any object can be missing.
-        return (latest ?? [], [])
+        return (latest ?? [], [], [])
     }
 
     private func write(for step: HelmStep) async throws -> ObjectWrite? {

@@ -73,23 +73,24 @@ extension WriteJudge {
 
     private func planInTurn(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
         let planner = HelmPlanner(context, namespace: record.namespace)
-        let writes: [ObjectWrite]
+        let (writes, images): ([ObjectWrite], [String])
         do {
-            writes = try await planner.writes(
+            (writes, images) = try await planner.writes(
                 of: command, try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:]))
         } catch let status as Status where status.isMissingRight {
             throw HelmGap("the controller lacks a permission; apply the output of interlock agent onboard --helm again")
         } catch let status as Status where (400..<429).contains(status.code) {
             throw HelmGap("the API server rejects a dry run of one of its objects")
         }
-        return try await request(for: writes, command, sentWith: record)
+        return try await request(
+            for: writes, titled: command.objective(for: record.release.name, rollbackImages: images), sentWith: record)
     }
 
-    private func request(for writes: [ObjectWrite], _ command: HelmRelease.Command, sentWith record: AgentWrite)
+    private func request(for writes: [ObjectWrite], titled title: String, sentWith record: AgentWrite)
         async throws -> AgentWrite
     {
         var whole: AgentWrite = record.standing(
-            for: writes, titled: command.objective(for: record.release.name), in: context.cluster)
+            for: writes, titled: title, in: context.cluster)
         let found: [[TargetChange]] = try await Array(zip(writes, whole.task.spec.writes)).mapConcurrently { [whole] in
             try await changes(of: $0.0, named: $0.1.name, in: whole)
         }
@@ -114,7 +115,7 @@ extension WriteJudge {
             verdict = preview(whole)
         }
         if verdict.passes { return nil }
-        if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, command, sentWith: record) {
+        if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
             return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
@@ -135,16 +136,12 @@ extension WriteJudge {
     /// Whether the approval of an earlier command includes some of the writes, and the others need no new one.
     ///
     /// Otherwise, the request lists all writes. The earlier approval can expire, or be forgotten in a restart, before a person answers.
-    private func passesWithEarlierApproval(
-        _ whole: AgentWrite, _ command: HelmRelease.Command, sentWith record: AgentWrite
-    )
-        async throws -> Bool
-    {
+    private func passesWithEarlierApproval(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> Bool {
         let others: [ObjectWrite] = whole.parts.filter {
             approvedCommand(including: $0, of: whole, changes: whole.request.changes) == nil
         }
         guard !others.isEmpty, others.count < whole.parts.count else { return others.isEmpty }
-        let rest: AgentWrite = try await request(for: others, command, sentWith: record)
+        let rest: AgentWrite = try await request(for: others, titled: whole.task.spec.objective, sentWith: record)
         return try await openTask(forAllOf: rest)?.status.phase == .applying || preview(rest).passes
     }
 

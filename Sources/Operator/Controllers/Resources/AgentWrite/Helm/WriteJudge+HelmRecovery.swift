@@ -57,13 +57,14 @@ extension WriteJudge {
             !context.cluster.policySetNow.deletesVolume(change)
         else { return nil }
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
+            let (command, images) = HelmRelease.Command.parts(ofObjective: task.spec.objective)
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase),
                 task.status.observedGeneration == task.metadata.generation,
                 let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) })
                     ?? task.spec.writes.first(where: {
-                        objectives.contains(task.spec.objective) && $0.target.isNumbered(like: part.target)
+                        objectives.contains(command) && $0.target.isNumbered(like: part.target)
                             && $0.createsHook
                     }),
                 let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
@@ -73,8 +74,8 @@ extension WriteJudge {
             else { return false }
             guard
                 (requested.createsHook && deletesHook)
-                    || (objectives.contains(task.spec.objective)
-                        && (part.repeats(hook: requested, of: task.status.plan)
+                    || (objectives.contains(command)
+                        && (part.repeats(hook: requested, of: task.status.plan, withImages: images)
                             || part.reverses(requested, admitted: admitted)))
             else { return false }
             return requested.target.name == part.target.name
@@ -86,9 +87,10 @@ extension WriteJudge {
 
 extension ObjectWrite {
     /// A hook can run for the upgrade and for its rollback, which takes it from the earlier revision.
-    fileprivate func repeats(hook: RequestedWrite, of plan: PlanStatus?) -> Bool {
+    fileprivate func repeats(hook: RequestedWrite, of plan: PlanStatus?, withImages earlier: [String]) -> Bool {
         guard hook.createsHook, let changes = plan?.changes else { return false }
-        return [[], changes.flatMap(\.differences)].contains {
+        let (own, others) = (hook.imageChanges(from: earlier), changes.flatMap(\.differences))
+        return [[], others, own, own + others].contains {
             changes.contains(where: upgraded(to: hook.target, by: $0).isPlanned)
         }
     }
