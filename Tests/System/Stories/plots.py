@@ -66,13 +66,15 @@ NAMED = {
     **{name: Plot("leftover", name) for name in ("new-autoscaler", "lost-ends", "owned-volume")},
     **{name: Plot("grant", name) for name in ("preview", "late-steps", "cpu-task", "kept-node")},
     **{name: Plot("chart", name) for name in ("granted-release", "null-key", "long-names", "moved-gpus")},
+    **{name: Plot("chart", name) for name in ("returned-gpus", "many-roles", "hook-tag")},
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "idle-connections")},
     **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
     **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},
     **{name: Plot("rollout", name) for name in ("two-rollouts", "autoscaled-rollout", "full-undo")},
     **{name: Plot("rollout", name) for name in ("autoscaled-grace", "paused-surge", "slow-undo", "early-growth")},
     **{name: Plot("rollout", name) for name in ("later-loss", "later-surge", "shared-minimum")},
-    **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace")},
+    **{name: Plot("rollout", name) for name in ("exact-room", "exact-deletion", "shorter-grace", "undone-set")},
+    **{name: Plot("rollout", name) for name in ("returned-set", "returned-pods", "slow-return", "named-surge")},
 }
 
 

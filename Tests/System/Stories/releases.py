@@ -98,6 +98,40 @@ class ChartStory(ReleaseStory):
         require("exceed the limit of 5" in text, f"helm upgrade: {text}")
         require(self.admin.get(make("Deployment", "a", self.name))["spec"]["replicas"] == 3, "it was refused halfway")
 
+    def hook_tag(self):
+        """The hook has versions of its own, and its rollback must not run an image that the approver did not see."""
+        hook = self.workload("CronJob", "migration", size=1, gpus=0)
+        hook["metadata"]["annotations"], hook["spec"]["suspend"] = self.hook["metadata"]["annotations"], True
+        container = hook["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]
+        container["image"] = "example.com/migration:70"
+        self.save(self.web, hook)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        container["image"] = "example.com/migration:71"
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, hook, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        why = self.interlock("why", tasks[0]["metadata"]["name"])
+        require("example.com/migration:70" in why, f"the approver did not see the earlier image: {why}")
+
+    def returned_gpus(self):
+        """The automatic rollback adds replicas while their predecessors are still terminating."""
+        first, second = self.workload("Deployment", "a", 3), self.workload("Deployment", "b", 2)
+        first["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+        self.save(first)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 6}}})
+        until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
+        first["spec"]["replicas"] = 1
+        second["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(first, second, self.hook)
+        self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
+
+    def many_roles(self):
+        self.save(self.hook, *(make("Role", f"r{number}", self.name, rules=self.role["rules"]) for number in range(48)))
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+
     def granted_release(self):
         grant = self.request("grant", grant={"duration": "1h", "gpus": 1, "budget": "100"})
         server = self.workload("Deployment", size=1)

@@ -92,6 +92,42 @@ class RolloutStory(Team):
         self.waits(lambda: self.set_image(self.agent, single))
         self.set_image(self.agent, item, 1)
 
+    def undone_set(self):
+        """A StatefulSet keeps its failing pod after the agent's own undo."""
+        store = self.server("store", 3, kind="StatefulSet", gpus=0)
+        self.set_image(self.agent, store)
+        until("the rollout is stuck", lambda: "2-bad" in str(self.observer.pods.all(self.name)))
+        self.set_image(self.agent, store, 1)
+        until("the undo is seen", lambda: self.status(store)["observedGeneration"] == 3)
+        until("both are recorded", lambda: self.interlock("history").count("/image") == 2, every=3)
+        self.interlock("rollback", "--agent", "bot", "--since", "1h", "--yes", user="admin")
+        until("all pods are ready", lambda: self.status(store).get("readyReplicas") == 3, seconds=60)
+        self.note = "the rollback replaced the pod"
+
+    def scale_back(self, kind, grace):
+        item = self.server("chat", 6, grace, kind)
+        self.admin.patch(item, {"spec": {"replicas": 4}})
+        until("a pod is terminating", lambda: any(life.deleted for life in self.observer.of(self.name, "chat")))
+        return lambda: self.agent.patch(item, {"spec": {"replicas": 6}})
+
+    def returned_set(self):
+        patiently(self.scale_back("StatefulSet", grace=60))
+
+    def returned_pods(self):
+        patiently(self.scale_back("Deployment", grace=30))
+
+    def slow_return(self):
+        self.waits(self.scale_back("Deployment", grace=120))
+
+    def named_surge(self):
+        """The write would wait anyway, and its approver must still read of the limit."""
+        item, spec = self.server("chat", 6), image(2)
+        spec["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        task = self.refused(lambda: self.agent.patch(item, {"spec": spec}, media="strategic-merge-patch+json"), "db")
+        until("it has a plan", lambda: self.status(make("AgentTask", task, self.name)).get("plan"))
+        why = " ".join(self.interlock("why", task, check=False).split())
+        require("can exceed the limit of 7" in why, why)
+
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""
         for item in self.server("chat", 2, grace=20), self.server("single", 1, grace=20):

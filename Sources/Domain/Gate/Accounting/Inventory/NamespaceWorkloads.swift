@@ -64,6 +64,34 @@ struct NamespaceWorkloads: Sendable {
         return chain
     }
 
+    /// Pods that count now, but whose room goes to the replicas that their workload gains.
+    struct ReplacedPods: Sendable {
+        let count: Int
+        let all: Int
+        /// Those that run beside their replacements for longer than a moment.
+        let slow: Int
+    }
+
+    /// Nil if there are none.
+    ///
+    /// - Parameter size: the pods of the workload after its growth.
+    func replacedPods(of id: WorkloadID, growingTo size: Int) -> ReplacedPods? {
+        guard id.kind == .statefulSet || pods.values.contains(where: { $0.stopsWithin != nil }) else { return nil }
+        let own: [PodRecord] = pods.values.filter {
+            $0.until == nil && ($0.owner == id || $0.owner.flatMap(owner) == id)
+        }
+        // A StatefulSet has one pod for each ordinal.
+        if id.kind == .statefulSet {
+            let surplus: Int = own.count - (objects[id]?.shape?.replicas?.most ?? 0)
+            return surplus > 0 ? ReplacedPods(count: surplus, all: own.count, slow: 0) : nil
+        }
+        let periods: [Int32] = own.compactMap(\.stopsWithin)
+        // Without a bound, an agent that scales down and up in a loop could pile them up.
+        guard !periods.isEmpty, periods.count <= size else { return nil }
+        return ReplacedPods(
+            count: periods.count, all: own.count, slow: periods.count { $0 > RolloutProgress.briefGrace })
+    }
+
     /// The shape of each object under the widest range of its autoscalers.
     var shapes: [WorkloadID: WorkloadShape] {
         var ranges: [WorkloadID: ClosedRange<Int>] = [:]

@@ -46,6 +46,7 @@ final class WorkloadChange: Sendable {
     let isWaiting: Bool
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
+    let replacedPods: NamespaceWorkloads.ReplacedPods?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
     let dutyBefore: Duty?
     let duty: Duty?
@@ -130,6 +131,8 @@ final class WorkloadChange: Sendable {
         isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
         let isCountedAnew: Bool = lease?.start == .renewed && change.through == nil
         self.present = isCountedAnew || (isLeavingQueue && present?.hasPods == false) ? nil : present
+        let neighbors: NamespaceWorkloads? = raises ? context.commitments.existing[request.namespace]?.workloads : nil
+        replacedPods = neighbors?.replacedPods(of: WorkloadID(change.kind, change.target), growingTo: most.after.pods)
         dutyBefore = old?.duty
         duty = new?.duty
         let before: WorkloadSize = (isAboutLeast ? least : most).before
@@ -207,7 +210,14 @@ final class WorkloadChange: Sendable {
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
         if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
-        return most.after.gpusOutside(ofPods: change.surgePods)
+        let added: Int = max(0, most.after.gpusOutside - most.before.gpusOutside)
+        return most.after.gpusOutside(ofPods: change.surgePods) + min(added, slowlyReplacedGPUs)
+    }
+
+    /// The totals leave them out, so that a person can approve the return to an earlier size.
+    private var slowlyReplacedGPUs: Int {
+        guard let replacedPods, let held = present?.pods.value(of: .count(.gpus)) else { return 0 }
+        return Int(clamping: held * Int128(replacedPods.slow) / Int128(replacedPods.all))
     }
 
     /// Why the cost of an increase is not known.

@@ -116,7 +116,12 @@ extension WorkloadChange {
         guard present.place != nil else { return (0, max(0, new - old), max(0, new - old)) }
         // The estimates give the difference. The pods give the level: they can be more than the definition knows, or
         // run on cheaper nodes than it has to assume.
-        let level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
+        var level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
+        if let replacedPods, level > 0 {
+            // Only the limits on GPUs count the slow ones as a surge instead.
+            let count = Int128(replacedPods.count - (measure == .count(.gpus) ? 0 : replacedPods.slow))
+            level -= min(level, max(0, new - old), present.pods.value(of: measure) * count / Int128(replacedPods.all))
+        }
         // Stopping a schedule does not stop the runs that it has started.
         let floor = isScheduled || keepingPods ? present.pods.value(of: measure) : 0
         let before = max(0, old + level)

@@ -28,6 +28,12 @@ extension Gate {
         explanation.cause =
             input.impactCause
             + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")
+        // An approval for any other reason also lets the rollout exceed the limit, so the approver must read that.
+        if assessment.verdict.decision == .requireApproval, let surge = input.lackOfRoom,
+            !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) })
+        {
+            explanation.cause += "; \(surge)"
+        }
         if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
             assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact }),
             !assessment.verdict.rules.contains(where: \.isOfOpenBreaker)

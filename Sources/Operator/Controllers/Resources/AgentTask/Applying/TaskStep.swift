@@ -127,7 +127,7 @@ struct TaskStep: Sendable {
         status.phase = .pending
         status.message = message
         update.status.hold(in: .applying, because: message, generation: task.metadata.generation, at: now)
-        update.outcome = .after(.seconds(60))
+        update.outcome = .after(.seconds(15))
     }
 
     /// Withdraws the admission and plans the task again.
