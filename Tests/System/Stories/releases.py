@@ -85,14 +85,17 @@ class ChartStory(ReleaseStory):
         super().__init__(world, name, plot)
         self.tell = getattr(self, plot.kind.replace("-", "_"))
 
+    def install_under_limit(self, gpus):
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": gpus}}})
+        until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
+
     def moved_gpus(self):
         def save(*sizes):
             self.save(*(self.workload("Deployment", name, size) for name, size in zip("ab", sizes, strict=True)))
 
         save(3, 1)
-        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
-        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 5}}})
-        until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
+        self.install_under_limit(5)
         save(2, 2)
         text = self.helm("upgrade", "web", self.chart)
         require("exceed the limit of 5" in text, f"helm upgrade: {text}")
@@ -119,14 +122,23 @@ class ChartStory(ReleaseStory):
         first, second = self.workload("Deployment", "a", 3), self.workload("Deployment", "b", 2)
         first["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
         self.save(first)
-        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
-        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 6}}})
-        until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
+        self.install_under_limit(6)
         first["spec"]["replicas"] = 1
         second["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(first, second, self.hook)
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
+
+    def returned_size(self):
+        """The automatic rollback adds replicas beside the extra pod of the stuck rollout."""
+        server = self.workload("Deployment", size=4)
+        self.save(server)
+        self.install_under_limit(5)
+        server["spec"]["replicas"] = 2
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, self.hook)
+        self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        require(self.admin.get(server)["spec"]["replicas"] == 4, "the release was not rolled back")
 
     def many_roles(self):
         self.save(self.hook, *(make("Role", f"r{number}", self.name, rules=self.role["rules"]) for number in range(48)))

@@ -119,6 +119,10 @@ class RolloutStory(Team):
     def slow_return(self):
         self.waits(self.scale_back("Deployment", grace=120))
 
+    def autoscaled_return(self):
+        self.autoscale(6)
+        self.slow_return()
+
     def named_surge(self):
         """The write would wait anyway, and its approver must still read of the limit."""
         item, spec = self.server("chat", 6), image(2)

@@ -64,32 +64,32 @@ struct NamespaceWorkloads: Sendable {
         return chain
     }
 
-    /// Pods that count now, but whose room goes to the replicas that their workload gains.
-    struct ReplacedPods: Sendable {
+    /// The pods that a growing workload has beyond its size. They go by themselves, so they do not count toward a denial.
+    struct SurplusPods: Sendable {
         let count: Int
+        /// All pods of the workload.
         let all: Int
-        /// Those that run beside their replacements for longer than a moment.
-        let slow: Int
+        /// Those among `count` that can run beside the new pods for longer than a moment: terminating ones, and those of a rollout.
+        var slow: Int = 0
+        var surge: Int = 0
     }
 
     /// Nil if there are none.
-    ///
-    /// - Parameter size: the pods of the workload after its growth.
-    func replacedPods(of id: WorkloadID, growingTo size: Int) -> ReplacedPods? {
-        guard id.kind == .statefulSet || pods.values.contains(where: { $0.stopsWithin != nil }) else { return nil }
+    func surplusPods(of id: WorkloadID, growingFrom old: Int, to new: Int) -> SurplusPods? {
         let own: [PodRecord] = pods.values.filter {
             $0.until == nil && ($0.owner == id || $0.owner.flatMap(owner) == id)
         }
         // A StatefulSet has one pod for each ordinal.
         if id.kind == .statefulSet {
-            let surplus: Int = own.count - (objects[id]?.shape?.replicas?.most ?? 0)
-            return surplus > 0 ? ReplacedPods(count: surplus, all: own.count, slow: 0) : nil
+            return own.count > old
+                ? SurplusPods(count: own.count - old, all: own.count, slow: max(0, own.count - max(old, new))) : nil
         }
         let periods: [Int32] = own.compactMap(\.stopsWithin)
+        let surge: Int = id.kind == .deployment ? max(0, own.count - periods.count - old) : 0
+        guard periods.count + surge > 0 else { return nil }
         // Without a bound, an agent that scales down and up in a loop could pile them up.
-        guard !periods.isEmpty, periods.count <= size else { return nil }
-        return ReplacedPods(
-            count: periods.count, all: own.count, slow: periods.count { $0 > RolloutProgress.briefGrace })
+        let brief: Int = min(new, periods.count { $0 <= RolloutProgress.briefGrace })
+        return SurplusPods(count: periods.count + surge, all: own.count, slow: periods.count - brief, surge: surge)
     }
 
     /// The shape of each object under the widest range of its autoscalers.

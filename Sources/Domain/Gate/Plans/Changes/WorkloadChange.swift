@@ -46,7 +46,7 @@ final class WorkloadChange: Sendable {
     let isWaiting: Bool
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
-    let replacedPods: NamespaceWorkloads.ReplacedPods?
+    let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
     let dutyBefore: Duty?
     let duty: Duty?
@@ -131,8 +131,14 @@ final class WorkloadChange: Sendable {
         isWaiting = (new?.mayCost == true ? new : old)?.isWaiting == true
         let isCountedAnew: Bool = lease?.start == .renewed && change.through == nil
         self.present = isCountedAnew || (isLeavingQueue && present?.hasPods == false) ? nil : present
-        let neighbors: NamespaceWorkloads? = raises ? context.commitments.existing[request.namespace]?.workloads : nil
-        replacedPods = neighbors?.replacedPods(of: WorkloadID(change.kind, change.target), growingTo: most.after.pods)
+        // Within the range of an autoscaler, more replicas raise nothing, but they still start pods.
+        let startsPods: Bool =
+            raises || change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? 0
+            || change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max
+        let neighbors: NamespaceWorkloads? =
+            startsPods && present?.hasPods == true ? context.commitments.existing[request.namespace]?.workloads : nil
+        surplusPods = neighbors?.surplusPods(
+            of: WorkloadID(change.kind, change.target), growingFrom: most.before.pods, to: most.after.pods)
         dutyBefore = old?.duty
         duty = new?.duty
         let before: WorkloadSize = (isAboutLeast ? least : most).before
@@ -210,14 +216,15 @@ final class WorkloadChange: Sendable {
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
         if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
-        let added: Int = max(0, most.after.gpusOutside - most.before.gpusOutside)
-        return most.after.gpusOutside(ofPods: change.surgePods) + min(added, slowlyReplacedGPUs)
+        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs
     }
 
     /// The totals leave them out, so that a person can approve the return to an earlier size.
-    private var slowlyReplacedGPUs: Int {
-        guard let replacedPods, let held = present?.pods.value(of: .count(.gpus)) else { return 0 }
-        return Int(clamping: held * Int128(replacedPods.slow) / Int128(replacedPods.all))
+    private var lastingSurplusGPUs: Int {
+        guard let surplusPods, let held = present?.pods.value(of: .count(.gpus)) else { return 0 }
+        let unused: Int = change.after?["replicas"].podCount.map { max(0, most.after.pods - $0) } ?? 0
+        let pods: Int = surplusPods.surge + max(0, surplusPods.slow - unused)
+        return Int(clamping: (held * Int128(pods) + Int128(surplusPods.all - 1)) / Int128(surplusPods.all))
     }
 
     /// Why the cost of an increase is not known.

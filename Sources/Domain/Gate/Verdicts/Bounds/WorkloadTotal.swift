@@ -117,10 +117,10 @@ extension WorkloadChange {
         // The estimates give the difference. The pods give the level: they can be more than the definition knows, or
         // run on cheaper nodes than it has to assume.
         var level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
-        if let replacedPods, level > 0 {
+        if let surplusPods, level > 0 {
             // Only the limits on GPUs count the slow ones as a surge instead.
-            let count = Int128(replacedPods.count - (measure == .count(.gpus) ? 0 : replacedPods.slow))
-            level -= min(level, max(0, new - old), present.pods.value(of: measure) * count / Int128(replacedPods.all))
+            let count = Int128(surplusPods.count - (measure == .count(.gpus) ? 0 : surplusPods.slow))
+            level -= min(level, present.pods.value(of: measure) * count / Int128(surplusPods.all))
         }
         // Stopping a schedule does not stop the runs that it has started.
         let floor = isScheduled || keepingPods ? present.pods.value(of: measure) : 0

@@ -161,11 +161,7 @@ extension RequestedWrite {
     package func imageChanges(from earlier: [String]) -> [FieldDifference] {
         (ObjectWrite.applying(patch, to: [:])?.containerImages ?? []).flatMap { new in
             earlier.filter { FieldTopic.tags($0, new) != nil || $0.prefix { $0 != "@" } == new.prefix { $0 != "@" } }
-                .map { old in
-                    var field = FieldDifference()
-                    (field.path, field.from, field.to) = ("/image", .string(old), .string(new))
-                    return field
-                }
+                .map { FieldDifference(path: "/image", from: .string($0), to: .string(new)) }
         }
     }
 }
