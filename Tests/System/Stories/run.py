@@ -30,6 +30,8 @@ from writes import WriteStory
 
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
+# Its burst of writes takes both cores of a small machine, so the other stories would miss their deadlines.
+ALONE = ("many-roles",)
 # Seconds before the set-up of a story, and between two restarts of the controller.
 SPACING, UPTIME = 2, 100
 # How long the controller remembers a deleted policy, with a margin.
@@ -96,13 +98,14 @@ def main():
         print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
         with ThreadPoolExecutor(width) as pool:
             turn = threading.Semaphore(2)
-            told = [pool.submit(tell, world, name, turn) for name in names]
+            told = [pool.submit(tell, world, name, turn) for name in names if name not in ALONE]
             while wait(told, timeout=UPTIME * (1 + len(world.outages)) - SETTLING).not_done:
                 world.is_restart_near = True
                 if not wait(told, timeout=SETTLING).not_done:
                     break
                 with world.uptime:
                     world.restart_controller()
+            told += [pool.submit(tell, world, name, turn) for name in names if name in ALONE]
     finally:
         world.stop()
     for crash in set(crashes):
