@@ -63,9 +63,10 @@ struct ManifestTests {
         for resource in AnyResource.all.map({ $0.name }) {
             let plural = resource.lowercased().replacing("policy", with: "policie") + "s"
             for verb in ["get", "list", "watch"] {
-                // It keeps no cache of the records of verdicts.
+                // It keeps no cache of the records of verdicts. A new leader lists them to resume its observations.
                 #expect(
-                    grants.contains("\(verb) \(plural).interlock.dev") == (verb == "get" || resource != "VerdictRecord")
+                    grants.contains("\(verb) \(plural).interlock.dev")
+                        == (verb != "watch" || resource != "VerdictRecord")
                 )
             }
             #expect(grants.contains("patch \(plural)/status.interlock.dev"))
