@@ -219,6 +219,29 @@ struct SharedNodeTests {
         }
     }
 
+    @Test(
+        "a revocation under a new leader reports the workload that stays, or that this is unknown",
+        arguments: [true, false])
+    func revokedBeforePodsAreRead(arePodsRead: Bool) {
+        var lab = Granted()
+        lab.grant.unleased = ["uid"]
+        lab.addNode(at: lab.start)
+        lab.run(on: "auto")
+        func report(after seconds: Int) -> String? {
+            lab.world.now = lab.world.now + .seconds(seconds)
+            var meter = GrantMeter(lab.grant, in: "shop", leases: [], Snapshot(lab.world.context))
+            meter.decide(isRevoked: true, by: "alice", leases: [], at: lab.world.now)
+            lab.grant = meter.status
+            return lab.grant.report
+        }
+        lab.world.workloads.podsWatchedSince = nil
+        #expect(report(after: 60) == nil)
+        #expect(!lab.grant.isRunning(at: lab.world.now))
+        if arePodsRead { lab.world.workloads.podsWatchedSince = lab.world.now }
+        let text = report(after: arePodsRead ? 5 : 300) ?? ""
+        #expect(text.contains(arePodsRead ? "Job train, which it does not end" : "could not read which nodes stay"))
+    }
+
     @Test("restarts neither add to the cost of a starting or an empty node, nor lose it", arguments: [false, true])
     func restartBesideEmptyNode(wasUsed: Bool) {
         var lab = Granted()

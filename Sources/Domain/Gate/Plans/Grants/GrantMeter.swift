@@ -9,6 +9,8 @@ package struct GrantMeter: Sendable {
     /// How often the status is written while pods run, and while none do.
     package static let interval: Duration = .seconds(5)
     private static let idleInterval: Duration = .seconds(60)
+    /// How long the report of a grant that has nothing left to end waits for the pods and nodes to be read.
+    private static let reportPatience: Duration = .seconds(300)
 
     package private(set) var status: GrantStatus
     /// The workloads that still have pods with GPUs; nil if that is unknown.
@@ -172,9 +174,16 @@ package struct GrantMeter: Sendable {
         status.delay = late.first.map {
             "\($0.title): \($0.summary)" + (late.count > 1 ? ", and \(late.count - 1) more are late" : "")
         }
-        guard status.stoppedAt != nil, leases.allSatisfy({ $0.endedAt != nil && hasCountedPods(of: $0) }) else {
+        guard let stop = status.stoppedAt, leases.allSatisfy({ $0.endedAt != nil && hasCountedPods(of: $0) }) else {
             return
         }
+        // The report is final, and a new leader does not know yet which nodes stay.
+        if !isUnsureOfNodes || now - stop >= Self.reportPatience { end(at: now) }
+    }
+
+    private var isUnsureOfNodes: Bool { running == nil && (status.workloadCount > 0 || !status.unleased.isEmpty) }
+
+    private mutating func end(at now: Timestamp) {
         (status.endedAt, status.hourly, status.gpus) = (now.withoutFraction, .zero, 0)
         // An empty node can stay for hours, and the report must not wait for it.
         status.assumed = emptyNodes.values.reduce(status.assumed + bill.deferred + bill.later, +)
@@ -182,7 +191,10 @@ package struct GrantMeter: Sendable {
         let kept: [String] = keptNodes.sorted { $0.value > $1.value }.prefix(3).map {
             "\($0.kind.name) \($0.name), which it does not end, keeps an accelerator node for \($1.text) \(status.currency ?? "") per hour"
         }
-        let parts: [String] = [status.reportText] + bill.remarks(in: status.currency ?? "") + kept
+        var parts: [String] = [status.reportText] + bill.remarks(in: status.currency ?? "") + kept
+        if isUnsureOfNodes {
+            parts.append("Interlock could not read which nodes stay, so check whether any still cost money")
+        }
         (status.report, status.delay) = (parts.joined(separator: "; "), nil)
     }
 
