@@ -52,6 +52,7 @@ NAMED = {
     "emergency": Plot("emergency", "Deployment"),
     "release": Plot("helm", "enforced"),
     "audited-release": Plot("helm", "audit"),
+    "rollback-hook": Plot("chart", "rollback-hook"),
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

@@ -117,6 +117,20 @@ class ChartStory(ReleaseStory):
         why = self.interlock("why", tasks[0]["metadata"]["name"])
         require("example.com/migration:70" in why, f"the approver did not see the earlier image: {why}")
 
+    def rollback_hook(self):
+        """One approval covers a hook that only the rollback runs, and a successful upgrade does not wait for it."""
+        self.role["metadata"]["annotations"] = {"helm.sh/hook": "pre-rollback"}
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        self.save(self.web, self.role)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        for tag, result in ("2-bad", "has been rolled back"), ("3", "STATUS: deployed"):
+            container["image"] = f"example.com/model:{tag}"
+            self.save(self.web, self.role, self.hook)
+            self.expect(result, "upgrade", "web", self.chart, *(["--atomic", "--timeout", "15s"] * ("bad" in tag)))
+        for task in self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]:
+            require("web:leader" in self.interlock("why", task["metadata"]["name"]), "the request omits the hook")
+            until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
+
     def returned_gpus(self):
         """The automatic rollback adds replicas while their predecessors are still terminating."""
         first, second = self.workload("Deployment", "a", 3), self.workload("Deployment", "b", 2)

@@ -20,6 +20,8 @@ struct AgentWrite: Sendable {
     private(set) var task: AgentTask
     /// The writes of that task: this one, or those that a release record announces.
     private(set) var parts: [ObjectWrite]
+    /// For the record of an upgrade: the creations of the hooks that only its rollback runs.
+    var rollbackHooks: [ObjectWrite] = []
     /// With the change as the review shows it.
     var request: ChangeRequest
     /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.
@@ -40,10 +42,15 @@ struct AgentWrite: Sendable {
     }
 
     /// This write as the request for the writes that it announces.
-    func standing(for writes: [ObjectWrite], titled title: String, in cluster: ClusterCache) -> AgentWrite {
+    func standing(
+        for writes: [ObjectWrite], rollbackHooks: [ObjectWrite], titled title: String, in cluster: ClusterCache
+    ) -> AgentWrite {
         var whole = self
-        whole.parts = writes
-        whole.task = Self.task(for: writes, titled: title, of: review, agent: task.spec.agent, in: namespace)
+        whole.parts = writes + rollbackHooks
+        whole.task = Self.task(for: whole.parts, titled: title, of: review, agent: task.spec.agent, in: namespace)
+        for index in writes.count..<whole.parts.count {
+            whole.task.spec.writes[index].name = "\(WriteMachine.rollbackHookPrefix)\(index + 1)"
+        }
         whole.request = cluster.planner(in: namespace).request(
             for: .write(uid: review.uid, as: whole.task),
             by: Planner.Requester(user: review.user, groups: review.groups, agent: request.agent), changes: [])

@@ -42,6 +42,7 @@ extension TaskReconciler {
             status.outdate(because: outdated, generation: generation, at: now)
             return Update(status: status, outcome: .done)
         }
+        status.steps = WriteMachine.skippingRollbackHooks(status.steps)
         let open = status.steps.filter { $0.phase == .pending || $0.phase == .waiting }
         if !open.isEmpty, let start = task.spec.queuedJobStart,
             let objection = try await objection(toStart: start, of: task, status, now: now)
@@ -59,9 +60,11 @@ extension TaskReconciler {
             return Update(status: status, outcome: .after(isWatched || phase == .waiting ? .seconds(1) : .seconds(15)))
         }
         let missed = status.steps.filter { $0.phase != .done }.compactMap(\.message)
+        let rest: String = status.steps.allSatisfy { $0.phase == .done } ? "" : " except those of a rollback"
         status.enter(
             missed.isEmpty ? .succeeded : .failed,
-            message: missed.isEmpty ? "the requester has made all writes" : missed.prefix(3).joined(separator: "; "),
+            message: missed.isEmpty
+                ? "the requester has made all writes\(rest)" : missed.prefix(3).joined(separator: "; "),
             generation: generation, at: now)
         return Update(status: status, outcome: .done)
     }

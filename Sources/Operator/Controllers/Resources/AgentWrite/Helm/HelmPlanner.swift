@@ -12,6 +12,15 @@ import Text
 /// The prediction only decides whether Helm may begin. Each write is still judged when it arrives, so a wrong prediction
 /// lets nothing pass that a person has not seen.
 struct HelmPlanner: Sendable {
+    struct Prediction: Sendable {
+        /// Those that change something.
+        let writes: [ObjectWrite]
+        /// The other images that the hooks of an upgrade have in its rollback.
+        var rollbackImages: [String] = []
+        /// The creations of the hooks that only the rollback of an upgrade runs.
+        var rollbackHooks: [ObjectWrite] = []
+    }
+
     /// Helm keeps ten revisions by default.
     private static let longestSearch: Int = 20
 
@@ -30,17 +39,23 @@ struct HelmPlanner: Sendable {
         (policies, self.namespace) = (context.cluster.policySetNow, namespace)
     }
 
-    /// - Returns: the writes that change something, and the other images that the hooks of an upgrade have in its rollback.
-    func writes(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> (
-        writes: [ObjectWrite], rollbackImages: [String]
-    ) {
+    func prediction(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> Prediction {
         let (before, failed, rollbackHooks) = try await manifests(before: command, of: release)
         let steps: [HelmStep] = try HelmStep.all(
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
             hooks: release.hookDocuments(of: command))
+        var parser = HelmParser()
+        let earlier: [JSONValue] = command == .upgrade ? try parser.objects(in: rollbackHooks) : []
+        let targets: [ChangeTarget] = steps.map { ChangeTarget(ofManifest: $0.manifest) }
+        var seen: Set<ChangeTarget> = []
+        // A task has only one write for each object, and the approval of a numbered hook covers its predecessor.
+        let others: [JSONValue] = earlier.prefix(RequestedWrite.maximumInTask).filter {
+            let target = ChangeTarget(ofManifest: $0)
+            return !targets.contains(where: target.isNumbered) && seen.insert(target).inserted
+        }
         var planner: HelmPlanner = self
         planner.isServerSide = release.isServerSide
-        for name in Set(steps.map { Self.kindName(of: $0.manifest) }) {
+        for name in Set((steps.map(\.manifest) + others).map(Self.kindName)) {
             planner.kinds[name] = try await client.resourceKind(name[1], apiVersion: name[0])
         }
         let writes: [ObjectWrite] = try await steps.mapConcurrently(planner.write(for:)).compactMap(\.self).filter {
@@ -48,10 +63,15 @@ struct HelmPlanner: Sendable {
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
         let images: [String] = steps.map(\.manifest).filter(\.isHelmHook).flatMap(\.containerImages)
-        guard command == .upgrade, !images.isEmpty else { return (writes, []) }
-        var parser = HelmParser()
-        let earlier: [String] = try parser.objects(in: rollbackHooks).flatMap(\.containerImages)
-        return (writes, Set(earlier).subtracting(images).sorted())
+        var prediction = Prediction(writes: writes)
+        if !images.isEmpty {
+            prediction.rollbackImages = Set(earlier.flatMap(\.containerImages)).subtracting(images).sorted()
+        }
+        if writes.count + others.count <= RequestedWrite.maximumInTask {
+            prediction.rollbackHooks = try await others.mapConcurrently(planner.creation(ofRollbackHook:)).compactMap(
+                \.self)
+        }
+        return prediction
     }
 
     private static func kindName(of manifest: JSONValue) -> [String] {
@@ -104,6 +124,15 @@ struct HelmPlanner: Sendable {
             ResourceReference(kind: reference.kind, key: key),
             manifest.merging(patch: ["metadata": ["name": .string(key.name)]]))
         return ObjectWrite(from: nil, to: result.merging(patch: ["metadata": ["name": .string(reference.key.name)]]))
+    }
+
+    /// Nil if the API server rejects it, because the upgrade may be what repairs the hook.
+    private func creation(ofRollbackHook manifest: JSONValue) async throws -> ObjectWrite? {
+        do { return try await creation(ofHook: manifest) } catch let status as Status
+            where (400..<429).contains(status.code)
+        {
+            return nil
+        }
     }
 
     /// As Helm's own manager, so that the API server removes the fields that Helm 4 no longer applies.

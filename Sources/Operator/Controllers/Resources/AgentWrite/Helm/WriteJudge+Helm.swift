@@ -73,25 +73,30 @@ extension WriteJudge {
 
     private func planInTurn(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
         let planner = HelmPlanner(context, namespace: record.namespace)
-        let (writes, images): ([ObjectWrite], [String])
+        let prediction: HelmPlanner.Prediction
         do {
-            (writes, images) = try await planner.writes(
+            prediction = try await planner.prediction(
                 of: command, try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:]))
         } catch let status as Status where status.isMissingRight {
             throw HelmGap("the controller lacks a permission; apply the output of interlock agent onboard --helm again")
         } catch let status as Status where (400..<429).contains(status.code) {
             throw HelmGap("the API server rejects a dry run of one of its objects")
         }
-        return try await request(
-            for: writes, titled: command.objective(for: record.release.name, rollbackImages: images), sentWith: record)
+        let title: String = command.objective(for: record.release.name, rollbackImages: prediction.rollbackImages)
+        var whole: AgentWrite = try await request(for: prediction.writes, titled: title, sentWith: record)
+        whole.rollbackHooks = prediction.rollbackHooks
+        return whole
     }
 
-    private func request(for writes: [ObjectWrite], titled title: String, sentWith record: AgentWrite)
+    private func request(
+        for writes: [ObjectWrite], rollbackHooks: [ObjectWrite] = [], titled title: String, sentWith record: AgentWrite
+    )
         async throws -> AgentWrite
     {
         var whole: AgentWrite = record.standing(
-            for: writes, titled: title, in: context.cluster)
-        let found: [[TargetChange]] = try await Array(zip(writes, whole.task.spec.writes)).mapConcurrently { [whole] in
+            for: writes, rollbackHooks: rollbackHooks, titled: title, in: context.cluster)
+        let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
+            [whole] in
             try await changes(of: $0.0, named: $0.1.name, in: whole)
         }
         whole.request.changes = found.flatMap(\.self)
@@ -119,7 +124,8 @@ extension WriteJudge {
             return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            verdict = try await askForApproval(of: whole, verdict, existing: earlier)
+            verdict = try await askForApproval(
+                of: try await withRollbackHooks(whole, sentWith: record), verdict, existing: earlier)
         }
         if command == .uninstall {
             // Helm ignores the refusal of this record and prints none, but it does print warnings.
@@ -131,6 +137,16 @@ extension WriteJudge {
                 at: context.now())
         }
         return verdict
+    }
+
+    /// The request with the hooks of its rollback, which the approval can cover only if it shows them.
+    ///
+    /// They may never run, so they neither cause a request, nor get it denied.
+    private func withRollbackHooks(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite {
+        guard !whole.rollbackHooks.isEmpty else { return whole }
+        let extended: AgentWrite = try await request(
+            for: whole.parts, rollbackHooks: whole.rollbackHooks, titled: whole.task.spec.objective, sentWith: record)
+        return preview(extended).outcome == .approvalNeeded ? extended : whole
     }
 
     /// Whether the approval of an earlier command includes some of the writes, and the others need no new one.

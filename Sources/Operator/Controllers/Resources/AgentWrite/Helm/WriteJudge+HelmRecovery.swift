@@ -98,7 +98,7 @@ extension ObjectWrite {
 
 extension ChangeTarget {
     /// Charts often put the number of the revision into the name of a hook.
-    fileprivate func isNumbered(like other: ChangeTarget) -> Bool {
+    func isNumbered(like other: ChangeTarget) -> Bool {
         kind == other.kind && name.replacing(#/\d+/#, with: "#") == other.name.replacing(#/\d+/#, with: "#")
     }
 }
