@@ -123,6 +123,13 @@ class RolloutStory(Team):
         self.autoscale(6)
         self.slow_return()
 
+    def restored_pods(self):
+        """An autoscaler takes a scale-down back while the pods are still terminating."""
+        item = self.server("chat", 5, grace=35)
+        self.autoscale(5)
+        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+
     def named_surge(self):
         """The write would wait anyway, and its approver must still read of the limit."""
         item, spec = self.server("chat", 6), image(2)

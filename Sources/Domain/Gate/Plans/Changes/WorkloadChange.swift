@@ -216,7 +216,15 @@ final class WorkloadChange: Sendable {
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
         if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
-        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs
+        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs
+    }
+
+    /// What the replacements of an autoscaler take beyond its maximum, which the totals have already.
+    private var restoredGPUs: Int {
+        let restored: Int = change.podsRestoredWhileStopping
+        guard restored > 0 else { return 0 }
+        let held = Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0)
+        return max(0, most.after.gpusOutside(ofPods: restored) - max(0, most.after.gpusOutside - held))
     }
 
     /// The totals leave them out, so that a person can approve the return to an earlier size.

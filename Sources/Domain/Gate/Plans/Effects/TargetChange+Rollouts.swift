@@ -60,7 +60,18 @@ extension TargetChange {
 
     /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.
     var keepsOldPods: Bool {
-        guard kind == .deployment, after?[path: "strategy", "type"] != "Recreate" else { return false }
+        kind == .deployment && after?[path: "strategy", "type"] != "Recreate" && hasSlowPods
+    }
+
+    /// The pods that a scale-down stops, and that an autoscaler can replace while they are still terminating. It leaves zero alone.
+    var podsRestoredWhileStopping: Int {
+        guard kind == .deployment, through == nil, mostReplicas != nil, let old = before?["replicas"].podCount,
+            let new = after?["replicas"].podCount, new > 0, new < old, hasSlowPods
+        else { return 0 }
+        return max(0, min(old, mostReplicas ?? 0) - new)
+    }
+
+    private var hasSlowPods: Bool {
         var pods: [PodView] = [PodView.template(in: before)]
         if case .found(let found)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) {
             pods += found.map(PodView.init).filter(\.isActive)

@@ -88,7 +88,8 @@ extension DecodedChange {
         // Kueue resumes a Job that has quota.
         if waitsInQueue, change.before?["suspend"] == false { return size.gpus }
         // The size of an autoscaled workload is its maximum.
-        let added: Int = (change.after?["replicas"].podCount ?? 0) - (change.before?["replicas"].podCount ?? 0)
+        let growth: Int = (change.after?["replicas"].podCount ?? 0) - (change.before?["replicas"].podCount ?? 0)
+        let added: Int = max(growth, change.podsRestoredWhileStopping)
         return change.mostReplicas != nil && added > 0
             ? (size.gpus + max(1, size.pods) - 1) / max(1, size.pods) * min(added, size.pods) : 0
     }
