@@ -154,6 +154,17 @@ class ChartStory(ReleaseStory):
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(server)["spec"]["replicas"] == 4, "the release was not rolled back")
 
+    def stuck_sibling(self):
+        """The automatic rollback adds replicas to one Deployment beside the extra pod of another."""
+        first, second = self.workload("Deployment", "a", 3), self.workload("Deployment", "b", 1)
+        self.save(first, second)
+        self.install_under_limit(5)
+        first["spec"]["replicas"] = 2
+        second["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(first, second, self.hook)
+        self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
+
     def many_roles(self):
         self.save(self.hook, *(make("Role", f"r{number}", self.name, rules=self.role["rules"]) for number in range(48)))
         self.expect("STATUS: deployed", "install", "web", self.chart)

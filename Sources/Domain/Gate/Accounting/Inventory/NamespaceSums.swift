@@ -64,6 +64,23 @@ struct NamespaceSums: Sendable {
         shares[place].unknown = UnknownAmount()
     }
 
+    /// Leaves out the pods that are terminating, and the extra pods of rollouts.
+    mutating func removeSurplusPods(of objects: NamespaceWorkloads) {
+        let shapes: [WorkloadID: WorkloadShape] = objects.shapes
+        for (id, workload) in workloads {
+            let beyondSpec: WorkloadAmount = workload.whole.beyond(workload.estimate ?? .zero)
+            let size: Int = shapes[id]?.replicas?.most ?? .max
+            guard let place = workload.place, beyondSpec != .zero,
+                let pods = objects.surplusPods(of: id, growingFrom: size, to: size)
+            else { continue }
+            let surplus: WorkloadAmount = beyondSpec.atMost(workload.pods.part(pods.count, of: pods.all))
+            workloads[id]?.whole = workload.whole.beyond(surplus)
+            workloads[id]?.pods = workload.pods.beyond(surplus)
+            shares[place].whole = shares[place].whole.beyond(surplus)
+            shares[place].pods = shares[place].pods.beyond(surplus)
+        }
+    }
+
     private static func share(of top: Subtree, titled title: @autoclosure () -> String) -> WorkloadShare {
         var traits = WorkloadShare.Traits(
             kinds: top.kinds, labels: top.labels ?? [:], agent: top.payer?.agent, task: top.payer?.task,

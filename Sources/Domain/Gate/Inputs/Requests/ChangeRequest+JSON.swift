@@ -12,6 +12,7 @@ extension ChangeRequest {
         members["requester"] = requester?.json
         members["requesterGroups"] = requesterGroups?.json
         if isRequesterUnknowable { members["isRequesterUnknowable"] = true }
+        if isApprovedRollback { members["isApprovedRollback"] = true }
         if !coEditors.isEmpty { members["coEditors"] = coEditors.json }
         members["agent"] = agent?.json
         members["changes"] = .array(changes.map(\.json))
@@ -35,6 +36,7 @@ extension ChangeRequest {
             bounds: try members.decodeIfPresent("bounds"), lease: try members.decodeIfPresent("lease"),
             unavailable: try members.decode("unavailable", default: []))
         isRequesterUnknowable = try members.decode("isRequesterUnknowable", default: false)
+        isApprovedRollback = try members.decode("isApprovedRollback", default: false)
         source = try members.decodeIfPresent("source")
         coEditors = try members.decode("coEditors", default: [])
         if let agent = members["agent"] { self.agent = try RequestingAgent(json: agent) }

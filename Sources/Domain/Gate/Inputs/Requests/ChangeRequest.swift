@@ -33,6 +33,8 @@ public struct ChangeRequest: Sendable, Hashable {
     public var allowsUnproven = false
     /// Whether it stands for a manifest that somebody else will apply, so that no policy has to open its kind to tasks.
     package var isManifest: Bool = false
+    /// Whether it takes back a failed Helm command, as the approval of that command allows.
+    package var isApprovedRollback: Bool = false
     /// Whether it is a direct write for which no task exists. `task` then is the one that would be created for it.
     package var isWriteWithoutTask: Bool = false
     /// Whether it was admitted already. The earlier increases of its requester then do not add to its cost again.

@@ -35,7 +35,7 @@ struct WorkloadSurvey: Sendable {
             return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
         }
         let trees = context.allOwnerTrees
-        let present = add(listed, besides: targets, in: request.namespace, of: trees, context)
+        let present = add(listed, besides: targets, for: request, of: trees, context)
         guard !groups.isEmpty else { return }
         let held: GateContext = context.withHoldings(in: trees, of: targets.compactMap(\.self), in: request.namespace)
         for change in request.changes where change.kind == .gpuNodePool {
@@ -58,7 +58,7 @@ struct WorkloadSurvey: Sendable {
         }
         setGrantRates(context)
         let reserved = context.commitments.workloads.filter { $0.endedAt == nil && $0.isObserved != true }
-        _ = add(reserved, besides: [], in: "", of: trees, context)
+        _ = add(reserved, besides: [], for: nil, of: trees, context)
     }
 
     private mutating func setGrantRates(_ context: GateContext) {
@@ -89,14 +89,19 @@ struct WorkloadSurvey: Sendable {
 
     /// - Parameters:
     ///   - listed: the entries of the ledger.
-    ///   - targets: the workloads in `namespace` that count as changed ones.
+    ///   - targets: the workloads in the request's namespace that count as changed ones.
     /// - Returns: the present state of each target.
     private mutating func add(
-        _ listed: [CountedWorkload], besides targets: [WorkloadID?], in namespace: String, of trees: [OwnerTree],
+        _ listed: [CountedWorkload], besides targets: [WorkloadID?], for request: ChangeRequest?, of trees: [OwnerTree],
         _ context: GateContext
     ) -> [NamespaceSums.Workload?] {
         var sums: [String: NamespaceSums] = [:]
         for tree in trees { sums[tree.namespace] = tree.sums(&pools, prices: context.prices) }
+        let namespace: String = request?.namespace ?? ""
+        // Helm restores its objects in no useful order, so a stuck rollout would deny the very command that ends it.
+        if request?.isApprovedRollback == true, let objects = context.commitments.existing[namespace]?.workloads {
+            sums[namespace]?.removeSurplusPods(of: objects)
+        }
         let present = targets.map { $0.flatMap { sums[namespace]?.workloads[$0] } }
         for case let id? in targets { sums[namespace]?.remove(id) }
         for case let workload? in present { pools.release(workload.gpusOnPool, of: workload.pool) }

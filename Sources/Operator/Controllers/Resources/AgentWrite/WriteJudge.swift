@@ -203,6 +203,8 @@ struct WriteJudge: Sendable {
         case .joining(let grant, let reason): (request.grantChoice, gap) = (.named(grant), reason)
         }
         request = try await admission.confirmingEnds(of: request)
+        let command: AgentTask? = approvedCommand(including: write.write, of: write, changes: request.changes)
+        request.isApprovedRollback = command != nil
         var (verdict, input) = try await admit(request, of: write)
         if isAudited, verdict.outcome == .allowed, let input {
             var enforced: WriteVerdict = enforcedVerdict(on: input, of: write)
@@ -210,11 +212,9 @@ struct WriteJudge: Sendable {
             enforced.hold = verdict.hold
             return enforced
         }
-        if verdict.outcome == .approvalNeeded,
-            let task = approvedCommand(including: write.write, of: write, changes: request.changes)
-        {
+        if verdict.outcome == .approvalNeeded, let command {
             var included: WriteVerdict = WriteVerdict(.approved).titled(as: verdict)
-            included.task = task.metadata.name
+            included.task = command.metadata.name
             return included
         }
         if verdict.outcome == .approvalNeeded || verdict.outcome == .denied, let input {

@@ -100,6 +100,11 @@ extension WriteJudge {
             try await changes(of: $0.0, named: $0.1.name, in: whole)
         }
         whole.request.changes = found.flatMap(\.self)
+        whole.request.isApprovedRollback =
+            record.helmCommand == .rollback
+            && writes.contains { [whole] in
+                approvedCommand(including: $0, of: whole, changes: whole.request.changes) != nil
+            }
         return whole
     }
 
