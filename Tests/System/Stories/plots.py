@@ -52,7 +52,7 @@ NAMED = {
     "emergency": Plot("emergency", "Deployment"),
     "release": Plot("helm", "enforced"),
     "audited-release": Plot("helm", "audit"),
-    **{name: Plot("chart", name) for name in ("rollback-hook", "stuck-sibling")},
+    **{name: Plot("chart", name) for name in ("rollback-hook", "stuck-sibling", "raised-autoscaler")},
     "restored-pods": Plot("rollout", "restored-pods"),
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),

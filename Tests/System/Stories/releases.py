@@ -165,6 +165,23 @@ class ChartStory(ReleaseStory):
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
 
+    def raised_autoscaler(self):
+        """A workload and its autoscaler have one price in the plan, and two writes."""
+
+        def save(most, gpus, tag):
+            server = self.workload("Deployment", "a", 1, gpus)
+            server["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
+            spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "a"}, "maxReplicas": most}
+            self.save(server, make("HorizontalPodAutoscaler", "a", self.name, spec=spec), self.hook)
+
+        save(2, 1, 1)
+        self.install_under_limit(32)
+        for step in (3, 1, 2), (4, 1, 2), (2, 2, 2):
+            save(*step)
+            self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        for task in self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]:
+            until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
+
     def many_roles(self):
         self.save(self.hook, *(make("Role", f"r{number}", self.name, rules=self.role["rules"]) for number in range(48)))
         self.expect("STATUS: deployed", "install", "web", self.chart)

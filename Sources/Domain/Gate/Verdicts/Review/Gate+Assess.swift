@@ -140,7 +140,7 @@ extension Gate {
         if change.change.state.isGranted { planned.grant = input.request.grant?.task }
         planned.routine = change.actions.compactMap(\.action.operation)
         planned.verb = change.change.direct?.verb
-        if change.change.direct != nil { planned.hourlyIncrease = input.hourlyIncrease(of: change) }
+        planned.hourlyIncrease = input.mostHourlyIncrease(ofWrite: change)
         planned.owners = change.owners
         planned.evictions = change.change.evictions
         planned.unlisted = FieldSummary.named(change.unlisted)

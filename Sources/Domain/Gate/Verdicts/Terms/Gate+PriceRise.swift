@@ -23,3 +23,21 @@ extension Gate {
         return nil
     }
 }
+
+extension GateInput {
+    /// The most that a part of a direct write can add per hour when it arrives; nil for any other change.
+    ///
+    /// A workload and its autoscaler have one price in a plan, but their writes arrive one at a time, and in any order.
+    func mostHourlyIncrease(ofWrite decoded: DecodedChange) -> Money? {
+        let change: TargetChange = decoded.change
+        var alone: ChangeRequest = asked
+        alone.changes.removeAll { $0.stepName != change.stepName }
+        guard alone.changes.contains(where: { $0.direct != nil }) else { return nil }
+        func isSameTarget(_ other: DecodedChange) -> Bool {
+            other.change.kind == change.kind && other.change.target == change.target
+        }
+        let inputs: [GateInput] =
+            changes.count(where: isSameTarget) > 1 ? [self, GateInput(alone, in: context, hasTotals: false)] : [self]
+        return inputs.flatMap { $0.changes.filter(isSameTarget).compactMap($0.hourlyIncrease) }.max()
+    }
+}
