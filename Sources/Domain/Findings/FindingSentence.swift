@@ -75,7 +75,7 @@ package struct FindingSentence: Sendable {
         case .scaleHistoryIncomplete(let target, let window):
             "\(target) was scaled so often within \(window) that its smallest size is unknown, so \(bound) cannot be checked; try again after a period without changes"
         case .surgeExceedsGPUs(let added, let limit, let name):
-            "in this change or in an unfinished rollout, new pods start before the old ones are gone, and their GPUs (\(added)) can exceed the limit of \(limit) in policy \(name)"
+            "through this change, an unfinished rollout or an autoscaler, new pods start before the old ones are gone, and their GPUs (\(added)) can exceed the limit of \(limit) in policy \(name)"
         case .tooManyGPUs(let scope, let before, let found, let limit):
             "\(found) GPUs in \(scope) exceed \(set(limit)); before the change, the total is \(before)"
         case .jobHasTooManyGPUs(let target, let found, let limit): "\(found) GPUs of \(target) exceed \(set(limit))"

@@ -125,10 +125,12 @@ class RolloutStory(Team):
 
     def restored_pods(self):
         """An autoscaler takes a scale-down back while the pods are still terminating."""
-        item = self.server("chat", 5, grace=35)
-        self.autoscale(5)
-        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
-        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+        item, single = self.server("chat", 4, grace=120), self.server("single", 1)
+        self.autoscale(4)
+        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+        for other in single, item:
+            self.waits(lambda other=other: self.agent.patch(other, {"spec": {"replicas": 2}}))
 
     def named_surge(self):
         """The write would wait anyway, and its approver must still read of the limit."""

@@ -221,10 +221,12 @@ final class WorkloadChange: Sendable {
 
     /// What the replacements of an autoscaler take beyond its maximum, which the totals have already.
     private var restoredGPUs: Int {
-        let restored: Int = change.podsRestoredWhileStopping
-        guard restored > 0 else { return 0 }
-        let held = Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0)
-        return max(0, most.after.gpusOutside(ofPods: restored) - max(0, most.after.gpusOutside - held))
+        guard change.podsRestoredWhileStopping > 0 else { return 0 }
+        func gpus(_ spec: JSONValue?) -> Int { most.after.gpusOutside(ofPods: spec?["replicas"].podCount ?? 0) }
+        // It can also take back an earlier scale-down whose pods still exist.
+        let held: Int = max(gpus(change.before), Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0))
+        let restored: Int = min(held, most.after.gpusOutside) - gpus(change.after)
+        return max(0, restored - max(0, most.after.gpusOutside - held))
     }
 
     /// The totals leave them out, so that a person can approve the return to an earlier size.

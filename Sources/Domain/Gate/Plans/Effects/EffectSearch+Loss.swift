@@ -170,7 +170,7 @@ extension PodStop {
             (uid, remaining) = (change.targetUID, 0)
         } else if change.through == nil {
             (spec, generation) = (change.after, change.state.generation)
-            rollout = change.widenedRollout
+            (rollout, restored) = (change.widenedRollout, change.podsRestoredWhileStopping)
         } else if let least = change.state.minReplicasAfter {
             range = least...max(least, change.after?["replicas"].podCount ?? 0)
         }

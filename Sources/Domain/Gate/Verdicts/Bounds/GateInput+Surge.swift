@@ -40,19 +40,23 @@ extension GateInput {
             && context.commitments.existing[request.namespace]?.workloads.pods[workload.change.target] != nil
     }
 
-    /// What the unfinished rollouts of the workloads that the request does not change can still start.
+    /// What the unfinished rollouts and the autoscalers of the workloads that the request does not change can still start.
     private func gpusOfOtherRollouts(under policy: CompiledPolicy, in scope: SpendScope) -> Int {
         let trees: [OwnerTree] = context.ownerTrees {
             scope.isAbout($0) && policy.covers(namespace: $0, labels: workloads.labels($0, context))
         }
         var gpus: Int = 0
         for tree in trees {
+            var extra: [WorkloadID: Int] = podsOfOtherAutoscalers(in: tree)
             for (id, rollout) in otherRollouts(in: tree) {
+                let most: Int = tree.branches[id]?.shape?.replicas?.most ?? rollout.replicas
+                let pods: Int = rollout.peak(scaledTo: most) - max(most, presentPods(of: rollout, id, in: tree))
+                extra[id] = max(extra[id] ?? 0, pods)
+            }
+            for (id, pods) in extra {
                 guard let branch = tree.branches[id], policy.selects(branch.labels ?? [:]),
                     scope.counts(namespace: tree.namespace, agent: tree.raised[id]?.agent, task: tree.raised[id]?.task)
                 else { continue }
-                let most: Int = branch.shape?.replicas?.most ?? rollout.replicas
-                let pods: Int = rollout.peak(scaledTo: most) - max(most, presentPods(of: rollout, id, in: tree))
                 gpus += WorkloadSize(
                     of: branch.shape, in: tree.namespace, PoolRoom(context.commitments), prices: context.prices
                 )
@@ -60,6 +64,28 @@ extension GateInput {
             }
         }
         return gpus
+    }
+
+    /// The pods that autoscalers can start beside those that stop slowly, as far as the total does not have them.
+    private func podsOfOtherAutoscalers(in tree: OwnerTree) -> [WorkloadID: Int] {
+        guard let objects = context.commitments.existing[tree.namespace]?.workloads, !objects.scalers.isEmpty else {
+            return [:]
+        }
+        let changes: [TargetChange] = tree.namespace == request.namespace ? request.changes : []
+        let stops: Set<PodStop> = Set(changes.flatMap(\.state.otherStops).filter { $0.restored > 0 })
+        let pods: [WorkloadID?: [PodRecord]] = Dictionary(grouping: objects.pods.values.filter { $0.until == nil }) {
+            $0.owner.flatMap(objects.owner)
+        }
+        var extra: [WorkloadID: Int] = [:]
+        for id in objects.scalers.values.map(\.target) where id.kind == .deployment {
+            guard let own = pods[id], let most = tree.branches[id]?.shape?.replicas?.most else { continue }
+            // The cache may not show yet that the pods of the latest scale-downs are terminating.
+            let recent: Int = stops.filter { $0.name == id.name }.map(\.restored).reduce(0, +)
+            let slow: Int = max(recent, own.count { $0.stopsWithin ?? 0 > RolloutProgress.briefGrace })
+            if slow > 0 { extra[id] = most + slow - max(most, own.count) }
+        }
+        for change in changes { extra[WorkloadID(change.kind, change.target)] = nil }
+        return extra
     }
 
     /// The pods of its peak that the total has already. They are counted in the cache, because a status lags behind them.
