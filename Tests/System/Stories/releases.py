@@ -165,14 +165,26 @@ class ChartStory(ReleaseStory):
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
 
+    def scaler_of(self, name, most):
+        spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": most}
+        return make("HorizontalPodAutoscaler", name, self.name, spec=spec)
+
+    def traded_room(self):
+        servers = [self.workload("Deployment", name, 1) for name in "ab"]
+        self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))
+        self.install_under_limit(7)
+        self.save(*servers, self.scaler_of("a", 4), self.scaler_of("b", 2), self.hook)
+        text = self.helm("upgrade", "web", self.chart)
+        require("exceed the limit of 7" in text, f"helm upgrade: {text}")
+        require(self.admin.get(self.scaler_of("b", 4))["spec"]["maxReplicas"] == 4, "it was refused halfway")
+
     def raised_autoscaler(self):
         """A workload and its autoscaler have one price in the plan, and two writes."""
 
         def save(most, gpus, tag):
             server = self.workload("Deployment", "a", 1, gpus)
             server["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
-            spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "a"}, "maxReplicas": most}
-            self.save(server, make("HorizontalPodAutoscaler", "a", self.name, spec=spec), self.hook)
+            self.save(server, self.scaler_of("a", most), self.hook)
 
         save(2, 1, 1)
         self.install_under_limit(32)

@@ -132,6 +132,13 @@ class RolloutStory(Team):
         for other in single, item:
             self.waits(lambda other=other: self.agent.patch(other, {"spec": {"replicas": 2}}))
 
+    def woken_autoscaler(self):
+        item = self.server("chat", 5, grace=120)
+        self.autoscale(6)
+        self.admin.patch(item, {"spec": {"replicas": 0}})
+        until("its pods are terminating", lambda: not self.status(item).get("replicas"))
+        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}))
+
     def named_surge(self):
         """The write would wait anyway, and its approver must still read of the limit."""
         item, spec = self.server("chat", 6), image(2)

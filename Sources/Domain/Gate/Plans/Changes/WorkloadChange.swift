@@ -232,7 +232,9 @@ final class WorkloadChange: Sendable {
     /// The totals leave them out, so that a person can approve the return to an earlier size.
     private var lastingSurplusGPUs: Int {
         guard let surplusPods, let held = present?.pods.value(of: .count(.gpus)) else { return 0 }
-        let unused: Int = change.after?["replicas"].podCount.map { max(0, most.after.pods - $0) } ?? 0
+        // A scale-up from zero wakes an autoscaler, which then restores its minimum.
+        let replicas: Int? = change.after?["replicas"].podCount.map { max($0, change.state.minReplicasAfter ?? 0) }
+        let unused: Int = replicas.map { max(0, most.after.pods - $0) } ?? 0
         let pods: Int = surplusPods.surge + max(0, surplusPods.slow - unused)
         return Int(clamping: (held * Int128(pods) + Int128(surplusPods.all - 1)) / Int128(surplusPods.all))
     }

@@ -111,6 +111,8 @@ extension WorkloadChange {
         if addedLeast > 0 { old = max(0, min(old, new - addedLeast)) }
         // The change adds nothing, so a previous amount that was unknown is at least the new one.
         if !raises { old = max(old, new) }
+        // Helm writes all autoscalers concurrently, so the room that one frees can come too late for another.
+        if keepingPods, scaler != nil { new = max(old, new) }
         guard let present else { return (old, new, new - old) }
         // Its top owner already counts with this object's previous size, so only the increase is added.
         guard present.place != nil else { return (0, max(0, new - old), max(0, new - old)) }
