@@ -219,6 +219,21 @@ class GrantStory(EndStory):
         patiently(lambda: self.agent.delete(server))
         self.note = "only one replacement exceeded the grant"
 
+    def slow_scale_down(self):
+        self.begin(gpus=2)
+        server = self.named("Deployment", "server", size=2)
+        server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
+        self.passes(server)
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
+        spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 2}
+        self.admin.create(make("HorizontalPodAutoscaler", "server", self.name, spec=spec))
+        until("both pods are ready", lambda: self.status(server).get("readyReplicas") == 2)
+        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}))
+        until("the pod is replaced", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 3, every=2)
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}), "would have 3 GPUs")
+        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 0}}))
+        self.note = "only one replacement exceeded the grant"
+
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)
         self.begin(gpus=2)
