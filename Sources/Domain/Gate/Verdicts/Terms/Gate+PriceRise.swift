@@ -30,6 +30,7 @@ extension GateInput {
     /// A workload and its autoscaler have one price in a plan, but their writes arrive one at a time, and in any order.
     func mostHourlyIncrease(ofWrite decoded: DecodedChange) -> Money? {
         let change: TargetChange = decoded.change
+        guard change.direct != nil || change.through != nil else { return nil }
         var alone: ChangeRequest = asked
         alone.changes.removeAll { $0.stepName != change.stepName }
         guard alone.changes.contains(where: { $0.direct != nil }) else { return nil }
