@@ -4,30 +4,38 @@ import InterlockTestKit
 import JSON
 import KubeCore
 import Providers
+import Synchronization
 import Testing
 
 @Suite("The deletion of pools")
 struct PoolDeletionTests {
     /// A Karpenter pool with two nodes, under approvals that a rule asks for.
     private func withPool(
-        separationOfDuties: Bool, _ body: @Sendable (CapacityScenario) async throws -> Void
+        separationOfDuties: Bool,
+        hook: @escaping @Sendable (CapacityScenario, FaultyAccess.Call) async throws -> Void = { _, _ in },
+        during body: @Sendable (CapacityScenario) async throws -> Void
     ) async throws {
         // A step of a task may take ten minutes, which is not long for a slow machine where time is quick.
-        try await CapacityScenario.run(.karpenter, pace: .real) { scenario in
-            try await SimulatedKarpenter(scenario.cluster).serving {
-                try await scenario.cluster.apply(scenario.karpenterPool(2))
-                try await scenario.expectReady(2)
-                try await scenario.cluster.apply(
-                    GuardPolicy.make("guard") {
-                        $0.approvals = [
-                            .make("destroy", quorum: 1, when: "plan.impact == 'Destructive'") {
-                                $0.separationOfDuties = separationOfDuties
-                            },
-                            .make("nobody", quorum: 1, when: "false"),
-                        ]
-                    })
-                try await scenario.cluster.expectReason("Valid", of: GuardPolicy.self, ObjectKey(name: "guard"))
-                try await body(scenario)
+        try await CapacityScenario.prepared(.karpenter, pace: .real) { scenario in
+            let access = FaultyAccess(scenario.cluster.controller.access) { moment, call in
+                if moment == .before { try await hook(scenario, call) }
+            }
+            try await scenario.withController(access: access) {
+                try await SimulatedKarpenter(scenario.cluster).serving {
+                    try await scenario.cluster.apply(scenario.karpenterPool(2))
+                    try await scenario.expectReady(2)
+                    try await scenario.cluster.apply(
+                        GuardPolicy.make("guard") {
+                            $0.approvals = [
+                                .make("destroy", quorum: 1, when: "plan.impact == 'Destructive'") {
+                                    $0.separationOfDuties = separationOfDuties
+                                },
+                                .make("nobody", quorum: 1, when: "false"),
+                            ]
+                        })
+                    try await scenario.cluster.expectReason("Valid", of: GuardPolicy.self, ObjectKey(name: "guard"))
+                    try await body(scenario)
+                }
             }
         }
     }
@@ -103,19 +111,33 @@ struct PoolDeletionTests {
 
     @Test("a lease ends in time, with its nodes, while the pool's deletion waits for approval")
     func leaseEnds() async throws {
-        try await withPool(separationOfDuties: true) { scenario in
+        let isContended = Atomic(false)
+        try await withPool(separationOfDuties: true) { scenario, call in
+            // Karpenter reports each removed node in the NodePool, which can make Interlock's next write conflict.
+            guard isContended.load(ordering: .relaxed), case .apply(scenario.nodePool, _, _) = call,
+                try await scenario.cluster.access.get(scenario.nodePool)?[path: "spec", "limits", "nodes"] == "2"
+            else { return }
+            throw Status(code: 409, reason: "Conflict", message: "the object has been modified")
+        } during: { scenario in
             try await scenario.cluster.apply(AgentConfig.make(scenario.base.agent, in: Scenario.namespace))
             let lease = try await scenario.base.submit([.scale("gpus", to: 8)]) { $0.spec.lease = .hours(10) }
             try await scenario.cluster.expectPhase(.succeeded, of: lease)
             try await scenario.expectReady(8)
             try await scenario.deletePool()
             try await scenario.cluster.expectReason("AwaitingApproval", of: GPUNodePool.self, scenario.pool)
+            isContended.store(true, ordering: .relaxed)
             try await scenario.skip(.seconds(36_000))
             let pool = try await scenario.expect("be back to two nodes") {
                 $0.status.activeLeases.isEmpty && $0.status.admitted?.desiredReplicas == 2 && $0.status.nodes == 2
             }
             #expect(pool.metadata.isBeingDeleted)
-            #expect(try await scenario.cluster.access.get(scenario.nodePool)?[path: "spec", "replicas"] == 2)
+            let contended = try await scenario.cluster.access.get(scenario.nodePool)
+            #expect(contended?[path: "spec", "replicas"] == 8)
+            #expect(contended?[path: "spec", "limits", "nodes"] == "2", "the limit alone prevents replacements")
+            isContended.store(false, ordering: .relaxed)
+            _ = try await scenario.cluster.expectObject(.nodePool, scenario.nodePool.key, to: "follow its nodes down") {
+                $0?[path: "spec", "replicas"] == 2
+            }
         }
     }
 
