@@ -212,27 +212,45 @@ class GrantStory(EndStory):
             return next((pod for pod in running if "deletionTimestamp" not in pod["metadata"]), None)
 
         first = until("a pod runs", find_live)
-        patiently(lambda: self.agent.delete(first))
+        self.refused(lambda: self.agent.delete(first), "2 GPUs while pods are terminating")
+        self.write(lambda: self.agent.delete(first))
         until("the grant counts both pods", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 2)
         second = until("its replacement runs", find_live)
         self.refused(lambda: self.agent.delete(second), "would have 3 GPUs")
+        self.person.delete(first, gracePeriodSeconds=1)
+        until("the first pod is gone", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 1)
+        patiently(lambda: self.agent.delete(second))
         patiently(lambda: self.agent.delete(server))
-        self.note = "only one replacement exceeded the grant"
+        self.note = "one acceptance covered two restarts"
 
-    def slow_scale_down(self):
-        self.begin(gpus=2)
+    def slow_server(self, gpus):
+        """Starts an autoscaled server with two pods that stop slowly, and returns a function that scales it."""
+        self.begin(gpus=gpus)
         server = self.named("Deployment", "server", size=2)
         server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 600
         self.passes(server)
-        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
-        spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 2}
-        self.admin.create(make("HorizontalPodAutoscaler", "server", self.name, spec=spec))
+        self.admin.create(self.scaler_of("server", most=2, least=2))
         until("both pods are ready", lambda: self.status(server).get("readyReplicas") == 2)
-        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}))
+        self.note = "only a person let it exceed the grant"
+        return lambda replicas: self.agent.patch(server, {"spec": {"replicas": replicas}})
+
+    def slow_scale_down(self):
+        scale = self.slow_server(gpus=2)
+        self.refused(lambda: scale(1), "3 GPUs while pods are terminating")
+        self.write(lambda: scale(1))
         until("the pod is replaced", lambda: self.status(self.grant)["grant"]["gpus"] == self.pods() == 3, every=2)
-        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}), "would have 3 GPUs")
-        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 0}}))
-        self.note = "only one replacement exceeded the grant"
+        self.refused(lambda: scale(1), "would have 3 GPUs")
+        patiently(lambda: scale(0))
+
+    def slow_wake(self):
+        scale = self.slow_server(gpus=3)
+        patiently(lambda: scale(0))
+        self.refused(lambda: scale(1), "4 GPUs")
+
+    def restored_room(self):
+        scale = self.slow_server(gpus=3)
+        patiently(lambda: scale(1))
+        self.refused(lambda: self.agent.create(self.named("Job", "next")), "would have 4 GPUs")
 
     def backlog(self):
         self.world.kueue.add_default_queue(self.name)

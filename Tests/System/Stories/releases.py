@@ -165,10 +165,6 @@ class ChartStory(ReleaseStory):
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
 
-    def scaler_of(self, name, most):
-        spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}, "maxReplicas": most}
-        return make("HorizontalPodAutoscaler", name, self.name, spec=spec)
-
     def traded_room(self):
         servers = [self.workload("Deployment", name, 1) for name in "ab"]
         self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))

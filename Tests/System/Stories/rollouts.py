@@ -44,9 +44,7 @@ class RolloutStory(Team):
         self.waits(lambda: self.set_image(self.agent, second))
 
     def autoscale(self, most):
-        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
-        spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": most}
-        self.admin.create(make("HorizontalPodAutoscaler", "chat", self.name, spec=spec))
+        self.admin.create(self.scaler_of("chat", most, least=2))
 
     def autoscaled_rollout(self, most=6, grace=1):
         item = self.server("chat", 2, grace)

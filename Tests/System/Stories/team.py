@@ -78,6 +78,11 @@ class Team:
     def interlock(self, *arguments, user="alice", check=True):
         return self.world.interlock(*arguments, "-n", self.name, user=user, check=check)
 
+    def scaler_of(self, name, most, least=1):
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+        spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": most}
+        return make("HorizontalPodAutoscaler", name, self.name, spec=spec)
+
     def write(self, send):
         """A write of the agent, which is approved if it has to be."""
         try:

@@ -48,13 +48,14 @@ struct GrantReview {
 
     /// What nobody has accepted yet.
     var gaps: [GrantedFields.Gap] {
-        guard change.state.isGranted, change.through == nil, change.operation != .delete, !onlyShrinks else {
-            return []
-        }
+        guard change.state.isGranted, change.through == nil else { return [] }
         let later: [String] = context.commitments.grantPeriods.filter {
             $0.namespace == namespace && $0.task == grant.task
         }.flatMap(\.accepted)
         let accepted: Set<String> = grant.ownAccess.union(terms.listedAccess + terms.accepted + later)
+        if change.operation == .delete || onlyShrinks {
+            return decoded.replacedGPUs > 0 ? [surge].compactMap(\.self).filter { !$0.isCovered(by: accepted) } : []
+        }
         var found: [GrantedFields.Gap] = GrantedFields(of: decoded, effects: effects).gaps
         if let workload = grant.workload {
             // The cluster has added the other fields to the pod, and its code has their access anyway.
@@ -74,13 +75,15 @@ struct GrantReview {
         return (found + [overrun, surge].compactMap(\.self)).filter { !$0.isCovered(by: accepted) }
     }
 
-    /// The extra pods of a rollout are usually gone within minutes, so a person can accept them beyond the grant's GPUs.
+    /// Old pods are usually gone within minutes, so a person can accept them beyond the grant's GPUs.
     private var surge: GrantedFields.Gap? {
-        guard change.before?["replicas"] != nil, decoded.differences.contains(where: { $0.path.hasPrefix("/spec/") }),
-            let gpus = decoded.grantFit?.surge
-        else { return nil }
+        let changesPods: Bool =
+            change.before?["replicas"] != nil && decoded.differences.contains { $0.path.hasPrefix("/spec/") }
+        guard changesPods || decoded.replacedGPUs > 0, let gpus = decoded.grantFit?.surge else { return nil }
+        let isStopping: Bool = decoded.replacedGPUs > 0 || change.before?["replicas"] == 0
         return GrantedFields.Gap(
-            value: "\(gpus)\(GrantedFields.duringRollout)", paths: [decoded.differences.first?.path ?? "/spec"])
+            value: "\(gpus)\(isStopping ? GrantedFields.whileTerminating : GrantedFields.duringRollout)",
+            paths: [decoded.differences.first?.path ?? "/spec"])
     }
 
     /// Many nodes or a long grace period can cost more after the end than the approvers of the grant have read.

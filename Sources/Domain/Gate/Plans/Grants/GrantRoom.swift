@@ -11,7 +11,7 @@ struct GrantRoom {
     /// How one change fits.
     struct Fit: Sendable {
         var excess: [Excess] = []
-        /// The GPUs of the grant during the rollout of the change, if only these exceed its size.
+        /// The GPUs of the grant while old and new pods run together, if only these exceed its size.
         var surge: Int?
     }
 
@@ -26,13 +26,17 @@ struct GrantRoom {
     private var started: [Int] = []
     private(set) var waiting: [Int] = []
 
-    init(of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext) {
+    init(
+        of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext,
+        after stops: Set<PodStop> = []
+    ) {
         (terms, self.leases, self.namespace) = (grant.terms, leases, namespace)
         let counted: [WorkloadLease] = leases.indices.map { leases[$0].beyondRetry(among: leases[($0 + 1)...]) }
         let own: [Int] = leases.indices.filter { leases[$0].grant == grant.id && leases[$0].endedAt == nil }
         let seen: [WorkloadID: NamespaceSums.Workload]? =
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
-        leaving = LeavingPods(of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context)
+        leaving = LeavingPods(
+            of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context, after: stops)
         used.gpus = leaving.gpus
         for place in own {
             let lease: WorkloadLease = counted[place]
@@ -59,22 +63,28 @@ struct GrantRoom {
             $0.grant == grant.id
                 && ($0.writer == nil || $0.writer != request.taskName || ($0.kind != .job && $0.from != nil))
         }
-        self.init(of: grant, in: request.namespace, others, context)
+        // `add` counts the stops of the request itself.
+        let earlier: [PodStop] = request.changes.flatMap(\.state.otherStops).filter { stop in
+            stop.restored > 0
+                && !request.changes.contains { stop.isAbout($0) && stop.generation == $0.state.generation }
+        }
+        self.init(of: grant, in: request.namespace, others, context, after: Set(earlier))
     }
 
     /// Adds the next change of a request; nil if that takes no room.
     mutating func add(_ decoded: DecodedChange, _ kinds: WorkloadKinds) -> Fit? {
-        // The first replacement may exceed the size, so that an agent can restart a pod that hangs in a full grant.
-        if decoded.change.state.isGranted, leaving.gpus > 0, used.gpus > terms.gpus, decoded.restartedGPUs > 0 {
+        guard decoded.change.state.isGranted else { return nil }
+        // An accepted excess must not grow with each restart.
+        if leaving.gpus > 0, used.gpus > terms.gpus, decoded.restartedGPUs > 0 {
             // The room of an autoscaled workload already includes its new pods.
             let added: Int = decoded.change.before?["replicas"] == nil ? decoded.restartedGPUs : 0
             return Fit(excess: [("GPUs", used.gpus + added, terms.gpus)])
         }
-        guard decoded.change.state.isGranted, decoded.change.state.lease != nil,
-            let size = LeasedSize(of: decoded, kinds)
-        else { return nil }
+        let size: LeasedSize? = decoded.change.state.lease == nil ? nil : LeasedSize(of: decoded, kinds)
+        guard size != nil || decoded.replacedGPUs > 0 else { return nil }
         let limit: Int = max(used.gpus, terms.gpus)
-        let excess: [Excess] = take(size, for: decoded)
+        let excess: [Excess] = size.map { take($0, for: decoded) } ?? []
+        used.gpus += decoded.replacedGPUs
         return Fit(excess: excess, surge: excess.isEmpty && used.gpus > limit ? used.gpus : nil)
     }
 

@@ -32,15 +32,16 @@ package struct GrantedFields {
         /// An amount that also covers smaller ones, and the words around it. One that cannot be read covers only itself.
         private static func ceiling(in value: String) -> (amount: Quantity, rest: String)? {
             let text: Substring? =
-                value.hasSuffix(GrantedFields.duringRollout)
-                ? value.dropLast(GrantedFields.duringRollout.count)
-                : value.firstMatch(of: #/[ (]resources\.requests\.storage=([\w.]+)/#)?.1
+                [GrantedFields.duringRollout, GrantedFields.whileTerminating].first(where: value.hasSuffix)
+                .map { value.dropLast($0.count) }
+                ?? value.firstMatch(of: #/[ (]resources\.requests\.storage=([\w.]+)/#)?.1
             guard let text, let amount = try? Quantity(parsing: String(text)) else { return nil }
             return (amount, String(value[..<text.startIndex] + value[text.endIndex...]))
         }
     }
 
     static let duringRollout: String = " GPUs during a rollout"
+    static let whileTerminating: String = " GPUs while pods are terminating"
     private static let readOnly: String = " read-only"
 
     /// A field with its steps below a PodSpec.

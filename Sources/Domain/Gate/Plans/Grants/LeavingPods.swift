@@ -9,8 +9,13 @@ struct LeavingPods {
     /// The GPU units of the other pods, by whether the room of their workload includes them.
     private var slow: [WorkloadID: (within: Int, beyond: Int)] = [:]
 
-    /// - Parameter leases: of the grant, including the ended ones.
-    init(of leases: [WorkloadLease], under terms: Grant, in namespace: String, _ context: GateContext) {
+    /// - Parameters:
+    ///   - leases: of the grant, including the ended ones.
+    ///   - stops: the latest scale-downs, whose pods the cache may not show as terminating yet.
+    init(
+        of leases: [WorkloadLease], under terms: Grant, in namespace: String, _ context: GateContext,
+        after stops: Set<PodStop> = []
+    ) {
         let own: [WorkloadID: [WorkloadLease]] = Dictionary(grouping: leases, by: \.id).filter {
             $0.value.last?.isForeign != true
         }
@@ -38,6 +43,12 @@ struct LeavingPods {
             }
             slow[run.owner, default: (0, 0)].beyond += amount.gpuUnits - within
             if run.stopsWithin != nil { slow[run.owner]?.within += within }
+        }
+        for (id, recent) in Dictionary(grouping: stops, by: { WorkloadID(.deployment, $0.name) }) {
+            guard let size = own[id]?.last?.size, size.pods > 0 else { continue }
+            let units: Int = min(size.gpus, 1 << 20) * Accelerators.unitsPerGPU / size.pods
+            let seen: (within: Int, beyond: Int) = slow[id] ?? (0, 0)
+            slow[id] = (seen.within, max(seen.beyond, units * recent.map(\.restored).reduce(0, +) - seen.within))
         }
         gpus =
             Accelerators.gpus(inUnits: slow.values.map(\.beyond).reduce(0, +))
@@ -69,11 +80,18 @@ struct LeavingPods {
     func shift(by change: TargetChange, growth: Int) -> Int {
         guard let own = slow[WorkloadID(change.kind, change.target)] else { return 0 }
         if change.kind == .statefulSet { return -min(max(0, growth), own.beyond / Accelerators.unitsPerGPU) }
-        return change.changesTemplate && change.keepsOldPods ? Accelerators.gpus(inUnits: own.within) : 0
+        let wakes: Bool = change.before?["replicas"] == 0 && change.after?["replicas"].podCount ?? 0 > 0
+        return wakes || (change.changesTemplate && change.keepsOldPods) ? Accelerators.gpus(inUnits: own.within) : 0
     }
 }
 
 extension DecodedChange {
+    /// The GPUs of the pods that it stops, and that Kubernetes replaces while they are still terminating.
+    var replacedGPUs: Int {
+        let isRestored: Bool = change.podsRestoredWhileStopping > 0 && !change.changesTemplate
+        return isRestored || change.isReplacedWhileStopping ? restartedGPUs : 0
+    }
+
     /// The GPUs of the pods that it can start without changing the size of their workload.
     var restartedGPUs: Int {
         guard let size = workload?.most.before, change.before != nil else { return 0 }

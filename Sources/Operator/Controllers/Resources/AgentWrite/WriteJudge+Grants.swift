@@ -71,7 +71,8 @@ extension WriteJudge {
         {
             return .decided(verdict)
         }
-        let input: GateInput = try pipeline.ledgers.evaluate(request, at: context.now())
+        let input: GateInput = try pipeline.ledgers.evaluate(
+            context.recentStops.preview(request, under: policies, at: now), at: context.now())
         if let reason = input.reasonAgainstGrant {
             return .outside(grant.isRunning(at: now) ? "Your grant \(name) does not cover this write: \(reason)." : nil)
         }
