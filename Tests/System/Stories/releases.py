@@ -109,7 +109,7 @@ class ChartStory(ReleaseStory):
         container["image"] = "example.com/migration:70"
         self.save(self.web, hook)
         run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
-        container["image"] = "example.com/migration:71"
+        container.update(image="example.com/migration:71", args=["--online"])
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(self.web, hook, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")

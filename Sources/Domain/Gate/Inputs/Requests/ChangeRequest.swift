@@ -215,6 +215,9 @@ extension TargetChange {
             WrittenContent.hookAnnotation] != nil
     }
 
+    /// A request can create a hook twice, because an upgrade and its rollback each have their own version of it.
+    var createsHook: Bool { direct?.verb == .create && isHelmHook }
+
     /// Whether it deletes a workload without its pods.
     var isOrphaning: Bool { direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true }
 

@@ -75,7 +75,7 @@ package enum FieldTopic {
     }
 
     /// Nil unless two images differ only in their tags. A colon before a slash belongs to the registry.
-    static func tags(_ one: String, _ other: String) -> (Substring, Substring)? {
+    private static func tags(_ one: String, _ other: String) -> (Substring, Substring)? {
         guard let colon = one.lastIndex(of: ":"), !one.contains("@"), other.hasPrefix(one[...colon]) else { return nil }
         let tags = (one[colon...].dropFirst(), other.dropFirst(one[...colon].count))
         return (tags.0 + tags.1).contains { "/:@".contains($0) } ? nil : tags

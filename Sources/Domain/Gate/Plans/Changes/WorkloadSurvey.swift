@@ -76,7 +76,7 @@ struct WorkloadSurvey: Sendable {
             let same = groups.firstIndex { places in
                 let other = request.changes[places[0]]
                 return other.kind == change.kind && other.target == change.target && other.operation != .run
-                    && change.operation != .run
+                    && change.operation != .run && !(other.createsHook && change.createsHook)
             }
             guard let same else {
                 groups.append([place])

@@ -11,7 +11,7 @@ extension ExplainedChange {
         action = "\(verb) \(change.kind.noun) \(change.shownTarget)"
         let harms: [String] = decoded.harms.filter { $0.type != .unknown }.map(\.text)
         self.detail = detail + (harms.isEmpty ? "" : "; this \(harms.inWords)")
-        if change.direct?.verb == .create, change.isHelmHook {
+        if change.createsHook {
             self.detail += "; as a hook, it replaces any earlier one, and Helm may delete it afterward"
         }
         if let lease = change.state.lease, change.through == nil, !change.state.isGranted {

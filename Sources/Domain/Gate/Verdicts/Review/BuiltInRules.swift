@@ -124,7 +124,7 @@ enum BuiltInRules {
 
     private static func contentProblems(_ input: GateInput) -> [Placed] {
         var problems: [Placed] = []
-        var names: [String: String] = [:]
+        var targets: [String: DecodedChange] = [:]
         var seen: Set<String> = []
         for change in input.changes where change.change.through == nil {
             if case .unreadable(let problem) = change.content {
@@ -135,9 +135,13 @@ enum BuiltInRules {
                 problems.append((.duplicateChange(name: name), nil))
             }
             // The second change would be planned and priced as if the first did not exist.
-            if let other = names.updateValue(name, forKey: "\(change.change.kind.name) \(change.change.target)") {
+            if let other = targets.updateValue(change, forKey: "\(change.change.kind.name) \(change.change.target)")?
+                .change,
+                !(other.createsHook && change.change.createsHook)
+            {
                 problems.append(
-                    (.targetChangedTwice(target: change.title, first: other, second: name), change.change.stepName))
+                    (.targetChangedTwice(target: change.title, first: other.name, second: name), change.change.stepName)
+                )
             }
         }
         return problems

@@ -156,23 +156,6 @@ extension ObjectWrite {
 extension RequestedWrite {
     /// Whether it creates a hook of a Helm release. Helm first deletes the hook of an earlier revision.
     package var createsHook: Bool { verb == .create && ObjectWrite.applying(patch, to: [:])?.isHelmHook == true }
-
-    /// The differences between those earlier images and the images of this creation that have the same repository.
-    package func imageChanges(from earlier: [String]) -> [FieldDifference] {
-        (ObjectWrite.applying(patch, to: [:])?.containerImages ?? []).flatMap { new in
-            earlier.filter { FieldTopic.tags($0, new) != nil || $0.prefix { $0 != "@" } == new.prefix { $0 != "@" } }
-                .map { FieldDifference(path: "/image", from: .string($0), to: .string(new)) }
-        }
-    }
-}
-
-extension JSONValue {
-    /// Of a whole object, wherever its kind keeps its containers.
-    package var containerImages: [String] {
-        let children: [JSONValue] = arrayValue ?? objectValue?.map(\.value) ?? []
-        let own: [String] = PodView(["spec": self]).containerSpecs.compactMap { $0["image"]?.stringValue }
-        return own + children.flatMap(\.containerImages)
-    }
 }
 
 extension ObjectWrite {
@@ -196,36 +179,5 @@ extension ObjectWrite {
                 && (isRewritten || Self.progress(of: write, admitted: admitted, live: stored) == .written)
         default: return false
         }
-    }
-
-    /// The creation of an earlier revision's hook, with the approved name, and the image tags and the labels that an upgrade gives to its other objects. If
-    /// that is the approved hook, the approver has seen each value of this one.
-    package func upgraded(to approved: ChangeTarget, by fields: [FieldDifference]) -> ObjectWrite {
-        let tags: [(Substring, Substring)] = fields.filter { $0.path.hasSuffix("/image") }.compactMap {
-            FieldTopic.tags($0.from?.stringValue ?? "", $0.to?.stringValue ?? "")
-        }
-        func upgraded(_ value: JSONValue, at path: String) -> JSONValue {
-            if let elements = value.arrayValue { return .array(elements.map { upgraded($0, at: path) }) }
-            if let members = value.objectValue {
-                let parent: String = path == "/labels" ? path : ""
-                return .object(
-                    JSONObject(
-                        members.map { ($0.key, upgraded($0.value, at: parent + JSONPointer([$0.key]).description)) }))
-            }
-            if path == "/value", let tag = tags.first(where: { $0.0 == value.stringValue?[...] }) {
-                return .string(String(tag.1))
-            }
-            guard path == "/image" || path.hasPrefix("/labels/"), let text = value.stringValue else { return value }
-            if text == target.name { return .string(approved.name) }
-            for field in fields where field.path.hasSuffix(path) {
-                guard let old = field.from?.stringValue, let new = field.to?.stringValue else { continue }
-                if text == old { return .string(new) }
-                if let (from, to) = FieldTopic.tags(old, new), text.hasSuffix(":" + from) {
-                    return .string(String(text.dropLast(from.count) + to))
-                }
-            }
-            return value
-        }
-        return ObjectWrite(verb, approved, stored: stored, after: after.map { upgraded($0, at: "") })
     }
 }

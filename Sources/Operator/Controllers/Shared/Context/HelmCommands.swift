@@ -20,7 +20,6 @@ final class HelmCommands: Sendable {
     private let planning: Mutex<Set<String>> = Mutex([])
     private let pruned: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
     private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
-    private let hookNames: Mutex<[(task: String, hook: String, name: String)]> = Mutex([])
 
     /// One plan for each namespace at a time, so that no namespace can take all places.
     func beginPlan(in namespace: String) -> Bool {
@@ -54,14 +53,5 @@ final class HelmCommands: Sendable {
         failures.withLock { $0 }.filter {
             $0.release.user == user && $0.release.namespace == namespace && now - $0.at < Self.rollbackTime
         }.map(\.release.name)
-    }
-
-    /// An approved hook has only one earlier name. Otherwise an agent could report a failure, and run any number of its copies.
-    func claim(earlierName name: String, ofHook hook: String, in task: String) -> Bool {
-        hookNames.withLock { all in
-            if let known = all.first(where: { $0.task == task && $0.hook == hook }) { return known.name == name }
-            all = all.suffix(1_023) + [(task, hook, name)]
-            return true
-        }
     }
 }

@@ -146,15 +146,6 @@ struct HelmPlanTests {
         }
     }
 
-    @Test("a rollback repeats an approved hook under only one other name")
-    func earlierHook() {
-        let commands = HelmCommands()
-        let answers = ["migrate-1", "migrate-1", "migrate-7"].map {
-            commands.claim(earlierName: $0, ofHook: "job", in: "task")
-        }
-        #expect(answers == [true, true, false])
-    }
-
     @Test("all writes of an approved release pass at their first try, although Helm sends them at once")
     func parallelWrites() async throws {
         try await WriteStage.run(policy: WriteStage.asksAlways) { stage in

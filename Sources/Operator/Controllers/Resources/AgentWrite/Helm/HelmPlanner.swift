@@ -15,10 +15,8 @@ struct HelmPlanner: Sendable {
     struct Prediction: Sendable {
         /// Those that change something.
         let writes: [ObjectWrite]
-        /// The other images that the hooks of an upgrade have in its rollback.
-        var rollbackImages: [String] = []
-        /// The creations of the hooks that only the rollback of an upgrade runs.
-        var rollbackHooks: [ObjectWrite] = []
+        /// The creations of the hooks of an upgrade's rollback, unless the upgrade itself has the same ones.
+        let rollbackHooks: [ObjectWrite]
     }
 
     /// Helm keeps ten revisions by default.
@@ -46,12 +44,9 @@ struct HelmPlanner: Sendable {
             hooks: release.hookDocuments(of: command))
         var parser = HelmParser()
         let earlier: [JSONValue] = command == .upgrade ? try parser.objects(in: rollbackHooks) : []
-        let targets: [ChangeTarget] = steps.map { ChangeTarget(ofManifest: $0.manifest) }
         var seen: Set<ChangeTarget> = []
-        // A task has only one write for each object, and the approval of a numbered hook covers its predecessor.
-        let others: [JSONValue] = earlier.prefix(RequestedWrite.maximumInTask).filter {
-            let target = ChangeTarget(ofManifest: $0)
-            return !targets.contains(where: target.isNumbered) && seen.insert(target).inserted
+        let others: [JSONValue] = earlier.prefix(RequestedWrite.maximumInTask).filter { hook in
+            !steps.contains { $0.manifest == hook } && seen.insert(ChangeTarget(ofManifest: hook)).inserted
         }
         var planner: HelmPlanner = self
         planner.isServerSide = release.isServerSide
@@ -62,16 +57,11 @@ struct HelmPlanner: Sendable {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
-        let images: [String] = steps.map(\.manifest).filter(\.isHelmHook).flatMap(\.containerImages)
-        var prediction = Prediction(writes: writes)
-        if !images.isEmpty {
-            prediction.rollbackImages = Set(earlier.flatMap(\.containerImages)).subtracting(images).sorted()
-        }
-        if writes.count + others.count <= RequestedWrite.maximumInTask {
-            prediction.rollbackHooks = try await others.mapConcurrently(planner.creation(ofRollbackHook:)).compactMap(
-                \.self)
-        }
-        return prediction
+        let hooks: [ObjectWrite] = try await others.mapConcurrently(planner.creation(ofRollbackHook:)).compactMap(
+            \.self
+        )
+        .filter { hook in !writes.contains { $0.target == hook.target && $0.marks == hook.marks } }
+        return Prediction(writes: writes, rollbackHooks: hooks)
     }
 
     private static func kindName(of manifest: JSONValue) -> [String] {

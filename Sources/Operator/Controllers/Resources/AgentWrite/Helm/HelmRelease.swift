@@ -16,21 +16,8 @@ struct HelmRelease: Sendable {
         var word: String { self == .uninstall ? "uninstall" : String(rawValue.dropFirst("pending-".count)) }
 
         /// Approvers read it and their approval binds it, so it says whether the way back is included.
-        ///
-        /// - Parameter images: those that the hooks have in that rollback, and not in the command itself.
-        func objective(for release: String, rollbackImages images: [String] = []) -> String {
-            let shown: [String] = Array(images.filter { $0.wholeMatch(of: #/[-\w.:@/]{1,200}/#) != nil }.prefix(4))
-            return "helm \(word) \(release)"
-                + (self == .install || self == .upgrade ? ", and its rollback if it fails" : "")
-                + (shown.isEmpty ? "" : Self.imageLead + shown.joined(separator: ", "))
-        }
-
-        private static let imageLead: String = ", whose hooks then run "
-
-        /// An objective without its rollback images, and those images.
-        static func parts(ofObjective text: String) -> (command: String, rollbackImages: [String]) {
-            guard let lead = text.firstRange(of: imageLead) else { return (text, []) }
-            return (String(text[..<lead.lowerBound]), text[lead.upperBound...].split(separator: ", ").map(String.init))
+        func objective(for release: String) -> String {
+            "helm \(word) \(release)" + (self == .install || self == .upgrade ? ", and its rollback if it fails" : "")
         }
     }
 

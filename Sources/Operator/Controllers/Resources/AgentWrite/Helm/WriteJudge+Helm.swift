@@ -82,7 +82,7 @@ extension WriteJudge {
         } catch let status as Status where (400..<429).contains(status.code) {
             throw HelmGap("the API server rejects a dry run of one of its objects")
         }
-        let title: String = command.objective(for: record.release.name, rollbackImages: prediction.rollbackImages)
+        let title: String = command.objective(for: record.release.name)
         var whole: AgentWrite = try await request(for: prediction.writes, titled: title, sentWith: record)
         whole.rollbackHooks = prediction.rollbackHooks
         return whole
@@ -129,8 +129,13 @@ extension WriteJudge {
             return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            verdict = try await askForApproval(
-                of: try await withRollbackHooks(whole, sentWith: record), verdict, existing: earlier)
+            let extended: AgentWrite? = try await withRollbackHooks(whole, sentWith: record)
+            if extended == nil {
+                verdict.advice.append(
+                    "The request omits the hooks of its rollback, because a policy or a limit would refuse it with them."
+                )
+            }
+            verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
         }
         if command == .uninstall {
             // Helm ignores the refusal of this record and prints none, but it does print warnings.
@@ -146,12 +151,13 @@ extension WriteJudge {
 
     /// The request with the hooks of its rollback, which the approval can cover only if it shows them.
     ///
-    /// They may never run, so they neither cause a request, nor get it denied.
-    private func withRollbackHooks(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite {
+    /// They may never run, so they neither cause a request, nor get it denied. Nil if they would.
+    private func withRollbackHooks(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite? {
         guard !whole.rollbackHooks.isEmpty else { return whole }
+        guard whole.parts.count + whole.rollbackHooks.count <= RequestedWrite.maximumInTask else { return nil }
         let extended: AgentWrite = try await request(
             for: whole.parts, rollbackHooks: whole.rollbackHooks, titled: whole.task.spec.objective, sentWith: record)
-        return preview(extended).outcome == .approvalNeeded ? extended : whole
+        return preview(extended).outcome == .approvalNeeded ? extended : nil
     }
 
     /// Whether the approval of an earlier command includes some of the writes, and the others need no new one.

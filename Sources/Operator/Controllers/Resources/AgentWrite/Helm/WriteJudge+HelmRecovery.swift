@@ -57,48 +57,21 @@ extension WriteJudge {
             !context.cluster.policySetNow.deletesVolume(change)
         else { return nil }
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
-            let (command, images) = HelmRelease.Command.parts(ofObjective: task.spec.objective)
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase),
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) })
-                    ?? task.spec.writes.first(where: {
-                        objectives.contains(command) && $0.target.isNumbered(like: part.target)
-                            && $0.createsHook
-                    }),
+                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) }),
                 let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
                 let start = task.status.steps.first(where: { $0.name == requested.name })?.startedAt
                     ?? task.status.admission?.at,
                 now - start < WriteMachine.timeout.duration
             else { return false }
-            guard
-                (requested.createsHook && deletesHook)
-                    || (objectives.contains(command)
-                        && (part.repeats(hook: requested, of: task.status.plan, withImages: images)
-                            || part.reverses(requested, admitted: admitted)))
-            else { return false }
-            return requested.target.name == part.target.name
-                || context.helmCommands.claim(
-                    earlierName: part.target.name, ofHook: requested.name, in: task.metadata.uid)
+            if requested.createsHook, deletesHook { return true }
+            let repeatsHook: Bool =
+                requested.createsHook && task.status.plan?.changes.contains(where: part.isPlanned) == true
+            return objectives.contains(task.spec.objective)
+                && (repeatsHook || part.reverses(requested, admitted: admitted))
         }
-    }
-}
-
-extension ObjectWrite {
-    /// A hook can run for the upgrade and for its rollback, which takes it from the earlier revision.
-    fileprivate func repeats(hook: RequestedWrite, of plan: PlanStatus?, withImages earlier: [String]) -> Bool {
-        guard hook.createsHook, let changes = plan?.changes else { return false }
-        let (own, others) = (hook.imageChanges(from: earlier), changes.flatMap(\.differences))
-        return [[], others, own, own + others].contains {
-            changes.contains(where: upgraded(to: hook.target, by: $0).isPlanned)
-        }
-    }
-}
-
-extension ChangeTarget {
-    /// Charts often put the number of the revision into the name of a hook.
-    func isNumbered(like other: ChangeTarget) -> Bool {
-        kind == other.kind && name.replacing(#/\d+/#, with: "#") == other.name.replacing(#/\d+/#, with: "#")
     }
 }
