@@ -54,6 +54,8 @@ NAMED = {
     "audited-release": Plot("helm", "audit"),
     **{name: Plot("chart", name) for name in ("rollback-hook", "stuck-sibling", "raised-autoscaler", "traded-room")},
     **{name: Plot("rollout", name) for name in ("restored-pods", "woken-autoscaler")},
+    **{name: Plot("rollout", name) for name in ("larger-pods", "larger-ordinals", "larger-revision")},
+    "smaller-pods": Plot("chart", "smaller-pods"),
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

@@ -174,6 +174,19 @@ class ChartStory(ReleaseStory):
         require("exceed the limit of 7" in text, f"helm upgrade: {text}")
         require(self.admin.get(self.scaler_of("b", 4))["spec"]["maxReplicas"] == 4, "it was refused halfway")
 
+    def smaller_pods(self):
+        """A rollback restores the larger pods before the lower maximum."""
+        self.save(self.workload("Deployment", "a", 1, 2), self.scaler_of("a", 3))
+        self.install_under_limit(8)
+        server = self.workload("Deployment", "a", 1, 1)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, self.scaler_of("a", 6), self.hook)
+        text = self.helm("upgrade", "web", self.chart)
+        require("higher maximum" in text and "interlock wait" not in text, f"helm upgrade: {text}")
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 13}}})
+        until("the limit is raised", lambda: self.status(policy).get("observedGeneration") == 3)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
     def raised_autoscaler(self):
         """A workload and its autoscaler have one price in the plan, and two writes."""
 

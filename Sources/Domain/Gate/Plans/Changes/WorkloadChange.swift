@@ -47,6 +47,10 @@ final class WorkloadChange: Sendable {
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
     let surplusPods: NamespaceWorkloads.SurplusPods?
+    /// The GPUs of its largest pod that is not terminating, outside of pools.
+    private let largestPodGPUs: Int
+    /// Its earlier pods with its new maximum, if a tool changes both in separate writes. A rollback passes through this size.
+    let betweenWrites: WorkloadSize?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
     let dutyBefore: Duty?
     let duty: Duty?
@@ -139,6 +143,17 @@ final class WorkloadChange: Sendable {
             startsPods && present?.hasPods == true ? context.commitments.existing[request.namespace]?.workloads : nil
         surplusPods = neighbors?.surplusPods(
             of: WorkloadID(change.kind, change.target), growingFrom: most.before.pods, to: most.after.pods)
+        let (id, isRolling) = (WorkloadID(change.kind, change.target), change.widenedRollout != nil)
+        largestPodGPUs =
+            isRolling && present?.hasPods == true ? context.podGPUs(of: id, in: request.namespace, pools).max() ?? 0 : 0
+        let crosses: Bool =
+            changes.count > 1 && change.direct != nil && !request.isApprovedRollback && old?.podSets != new?.podSets
+            && new?.replicas?.most ?? 0 > old?.replicas?.most ?? .max
+        betweenWrites =
+            crosses
+            ? WorkloadSize(
+                of: old?.scaled(least: nil, most: new?.replicas?.most), in: request.namespace, pools,
+                prices: context.prices) : nil
         dutyBefore = old?.duty
         duty = new?.duty
         let before: WorkloadSize = (isAboutLeast ? least : most).before
@@ -216,7 +231,24 @@ final class WorkloadChange: Sendable {
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
         if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
-        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs
+        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
+    }
+
+    /// What the old pods of a rollout take beyond the size of the new ones, as far as the totals do not have it.
+    private var gpusOfLargerPods: Int {
+        let (old, new) = (most.before, most.after)
+        if change.kind == .statefulSet {
+            // It creates the added ordinals before it replaces the others.
+            return change.changesTemplate && new.pods > old.pods
+                ? max(0, old.gpusOutside - new.gpusOutside(ofPods: old.pods)) : 0
+        }
+        guard largestPodGPUs > new.gpusOutside(ofPods: 1), change.after?[path: "strategy", "type"] != "Recreate" else {
+            return 0
+        }
+        // A Deployment also gives added replicas to its old ReplicaSets.
+        let counted: Int = max(0, Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0) - old.gpusOutside)
+        let extraPods: Int = max(0, RolloutProgress.pods(in: change.state.status) - old.pods)
+        return max(0, largestPodGPUs * new.pods + new.gpusOutside(ofPods: extraPods) - new.gpusOutside - counted)
     }
 
     /// What the replacements of an autoscaler take beyond its maximum, which the totals have already.

@@ -96,3 +96,19 @@ extension TargetChange {
 
     var changesTemplate: Bool { operation != .delete && before?["template"] != after?["template"] }
 }
+
+extension ChangeRequest {
+    /// Whether it changes both the resources of a workload's pods and the maximum of its autoscaler.
+    package var changesPodsAndAutoscaler: Bool {
+        func resources(_ spec: JSONValue?) -> [JSONValue?] {
+            PodView.template(in: spec).containerSpecs.map { $0["resources"] }
+        }
+        return changes.contains { scaling in
+            scaling.through != nil && scaling.before != scaling.after
+                && changes.contains {
+                    $0.kind == scaling.kind && $0.target == scaling.target && $0.before != nil
+                        && resources($0.before) != resources($0.after)
+                }
+        }
+    }
+}

@@ -57,10 +57,14 @@ extension GateInput {
                 guard let branch = tree.branches[id], policy.selects(branch.labels ?? [:]),
                     scope.counts(namespace: tree.namespace, agent: tree.raised[id]?.agent, task: tree.raised[id]?.task)
                 else { continue }
-                gpus += WorkloadSize(
-                    of: branch.shape, in: tree.namespace, PoolRoom(context.commitments), prices: context.prices
-                )
-                .gpusOutside(ofPods: max(0, pods))
+                let pools = PoolRoom(context.commitments)
+                let size = WorkloadSize(of: branch.shape, in: tree.namespace, pools, prices: context.prices)
+                gpus += size.gpusOutside(ofPods: max(0, pods))
+                // An autoscaler also adds pods to the old ReplicaSet, which can be larger than those of the spec.
+                let held: [Int] = context.podGPUs(of: id, in: tree.namespace, pools)
+                if let largest = held.max(), largest > size.gpusOutside(ofPods: 1) {
+                    gpus += max(0, largest * size.pods - max(size.gpusOutside, held.reduce(0, +)))
+                }
             }
         }
         return gpus

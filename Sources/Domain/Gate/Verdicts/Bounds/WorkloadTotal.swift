@@ -37,7 +37,8 @@ struct WorkloadTotal {
         if let request {
             // Each write of a Helm command is judged again, while the pods that its earlier writes have stopped still count.
             keepsStoppedPods =
-                request.changes.count { $0.direct != nil } > 1 && survey.changed.contains(where: \.raises)
+                request.changes.count { $0.direct != nil } > 1
+                && survey.changed.contains { $0.raises || $0.betweenWrites != nil }
             for workload in survey.changed where policy.counts(workload.change, of: request) {
                 add(workload, measure, for: scope, of: request, to: &sums, &granted)
             }
@@ -112,7 +113,7 @@ extension WorkloadChange {
         // The change adds nothing, so a previous amount that was unknown is at least the new one.
         if !raises { old = max(old, new) }
         // Helm writes all autoscalers concurrently, so the room that one frees can come too late for another.
-        if keepingPods, scaler != nil { new = max(old, new) }
+        if keepingPods, scaler != nil { new = max(old, new, betweenWrites.map(value) ?? 0) }
         guard let present else { return (old, new, new - old) }
         // Its top owner already counts with this object's previous size, so only the increase is added.
         guard present.place != nil else { return (0, max(0, new - old), max(0, new - old)) }

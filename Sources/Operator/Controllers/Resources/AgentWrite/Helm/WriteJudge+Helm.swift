@@ -137,6 +137,11 @@ extension WriteJudge {
             }
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
         }
+        if verdict.outcome == .denied, whole.request.changesPodsAndAutoscaler {
+            verdict.advice.append(
+                "Helm writes a workload and its autoscaler separately, so limits count the larger pods with the higher maximum. Lower one of them in an earlier upgrade."
+            )
+        }
         if command == .uninstall {
             // Helm ignores the refusal of this record and prints none, but it does print warnings.
             verdict.repeatsAsWarnings = true
