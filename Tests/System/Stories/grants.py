@@ -242,6 +242,13 @@ class GrantStory(EndStory):
         self.refused(lambda: scale(1), "would have 3 GPUs")
         patiently(lambda: scale(0))
 
+    def slow_deletion(self):
+        """The policy alone would allow it, because another pod is ready."""
+        self.slow_server(gpus=2)
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server"))
+        task = self.refused(lambda: self.agent.delete(pod), "also covers 3 GPUs while pods are terminating")
+        until("it waits for a person", lambda: self.status(make("AgentTask", task, self.name)).get("needs"))
+
     def slow_wake(self):
         scale = self.slow_server(gpus=3)
         patiently(lambda: scale(0))

@@ -9,10 +9,18 @@ extension GateInput {
         for granted in context.requestsUnderGrants(request) {
             let input = GateInput(granted, in: context, asked: request)
             guard input.reasonAgainstGrant == nil else { continue }
+            // Only the cache says whose pods these are. That is enough to hold their deletion back, but not to allow it.
+            if request.onlyDeletesOwnedPods, input.fitsIntoGrant, input.unacceptedByGrant == nil { continue }
             if input.fitsIntoGrant { return input }
             full = full ?? input
         }
         return full ?? GateInput(request, in: context)
+    }
+}
+
+extension ChangeRequest {
+    fileprivate var onlyDeletesOwnedPods: Bool {
+        changes.allSatisfy { $0.kind == .pod && $0.operation == .delete && $0.state.owner != nil }
     }
 }
 
@@ -35,7 +43,11 @@ extension GateContext {
         return ranked(own, for: request).map { active in
             var grant: ActiveGrant = active
             grant.ownAccess = Set(secrets.map { GrantedFields.Access.secret.value($0.target) })
-            return self.request(request, under: grant) { isOwn($0, in: request.namespace, under: active.status) }
+            return self.request(request, under: grant) {
+                request.onlyDeletesOwnedPods
+                    ? isPodOfGrant($0, in: request.namespace, active.status)
+                    : isOwn($0, in: request.namespace, under: active.status)
+            }
         }.filter { granted in
             granted.changes.contains { $0.state.isGranted && ($0.before != nil || !Self.companions.contains($0.kind)) }
                 && !granted.changes.contains { !$0.state.isGranted && policies.workloadKinds.mayGrow(by: [$0]) }
@@ -51,6 +63,16 @@ extension GateContext {
         guard change.before == nil, change.after != nil else { return false }
         return Self.companions.contains(change.kind) || change.kind == .claim || usesGPUs(change, in: namespace)
             || GrantedFields(specOf: change).gaps.contains { $0.isCovered(by: Set(grant.terms.listedAccess)) }
+    }
+
+    private func isPodOfGrant(_ change: TargetChange, in namespace: String, _ grant: GrantStatus) -> Bool {
+        guard let objects = commitments.existing[namespace]?.workloads, let pod = objects.pods[change.target] else {
+            return false
+        }
+        let leased = Set(
+            commitments.leases.filter { $0.grant == grant.id && $0.endedAt == nil && $0.isForeign != true }.map(\.id))
+        return objects.chain(from: WorkloadID(.pod, change.target), ownedBy: pod.owner) { leased.contains($0) }
+            .contains(where: leased.contains)
     }
 
     /// Marks the changes whose targets are the agent's own under a grant.
