@@ -137,21 +137,27 @@ class RolloutStory(Team):
         until("its pods are terminating", lambda: not self.status(item).get("replicas"))
         self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}))
 
-    def larger_pods(self, kind="Deployment", size=4):
-        """The old pods have two GPUs, and stay if the new ones fail."""
-        item, spec = self.server("chat", 2, kind=kind, gpus=2), self.workload(kind, "chat", size, 1)["spec"]
-        self.waits(lambda: self.agent.patch(item, {"spec": spec}))
+    def larger_pods(self, kind="Deployment", size=2):
+        """The old pod has three GPUs, and stays if the new ones fail."""
+        item, spec = self.server("chat", 1, kind=kind, gpus=3), self.workload(kind, "chat", size, 1)["spec"]
+        task = self.refused(lambda: self.agent.patch(item, {"spec": spec}), "interlock wait")
+        until("the request names the limit", lambda: "limit of 7" in str(self.status(make("AgentTask", task, self.name))))
 
     def larger_ordinals(self):
         self.larger_pods("StatefulSet", size=5)
 
-    def larger_revision(self):
-        item, spec = self.server("chat", 1, gpus=2), self.workload("Deployment", "chat", 1, 1)["spec"]
+    def scale_stuck(self, old_gpus):
+        item, spec = self.server("chat", 1, gpus=old_gpus), self.workload("Deployment", "chat", 1, 1)["spec"]
         spec["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.admin.patch(item, {"spec": spec})
         until("the rollout is stuck", lambda: self.status(item)["replicas"] == 2)
-        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
-        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        return lambda: self.agent.patch(item, {"spec": {"replicas": 2}})
+
+    def larger_revision(self):
+        self.waits(self.scale_stuck(old_gpus=3))
+
+    def fitting_revision(self):
+        patiently(self.scale_stuck(old_gpus=2))
 
     def named_surge(self):
         """The write would wait anyway, and its approver must still read of the limit."""

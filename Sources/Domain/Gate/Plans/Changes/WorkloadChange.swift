@@ -48,7 +48,7 @@ final class WorkloadChange: Sendable {
     let present: NamespaceSums.Workload?
     let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The GPUs of its largest pod that is not terminating, outside of pools.
-    private let largestPodGPUs: Int
+    let largestPodGPUs: Int
     /// Its earlier pods with its new maximum, if a tool changes both in separate writes. A rollback passes through this size.
     let betweenWrites: WorkloadSize?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
@@ -226,50 +226,6 @@ final class WorkloadChange: Sendable {
 
     /// Unlike `raises`, this includes the GPUs that a pool pays for.
     var addsGPUs: Bool { raises || (mayGrow && most.after.gpus > most.before.gpus) }
-
-    /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
-    var surgeGPUs: Int {
-        if change.isReplacedWhileStopping { return most.before.gpusOutside }
-        if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
-        return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
-    }
-
-    /// What the old pods of a rollout take beyond the size of the new ones, as far as the totals do not have it.
-    private var gpusOfLargerPods: Int {
-        let (old, new) = (most.before, most.after)
-        if change.kind == .statefulSet {
-            // It creates the added ordinals before it replaces the others.
-            return change.changesTemplate && new.pods > old.pods
-                ? max(0, old.gpusOutside - new.gpusOutside(ofPods: old.pods)) : 0
-        }
-        guard largestPodGPUs > new.gpusOutside(ofPods: 1), change.after?[path: "strategy", "type"] != "Recreate" else {
-            return 0
-        }
-        // A Deployment also gives added replicas to its old ReplicaSets.
-        let counted: Int = max(0, Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0) - old.gpusOutside)
-        let extraPods: Int = max(0, RolloutProgress.pods(in: change.state.status) - old.pods)
-        return max(0, largestPodGPUs * new.pods + new.gpusOutside(ofPods: extraPods) - new.gpusOutside - counted)
-    }
-
-    /// What the replacements of an autoscaler take beyond its maximum, which the totals have already.
-    private var restoredGPUs: Int {
-        guard change.podsRestoredWhileStopping > 0 else { return 0 }
-        func gpus(_ spec: JSONValue?) -> Int { most.after.gpusOutside(ofPods: spec?["replicas"].podCount ?? 0) }
-        // It can also take back an earlier scale-down whose pods still exist.
-        let held: Int = max(gpus(change.before), Int(clamping: present?.pods.value(of: .count(.gpus)) ?? 0))
-        let restored: Int = min(held, most.after.gpusOutside) - gpus(change.after)
-        return max(0, restored - max(0, most.after.gpusOutside - held))
-    }
-
-    /// The totals leave them out, so that a person can approve the return to an earlier size.
-    private var lastingSurplusGPUs: Int {
-        guard let surplusPods, let held = present?.pods.value(of: .count(.gpus)) else { return 0 }
-        // A scale-up from zero wakes an autoscaler, which then restores its minimum.
-        let replicas: Int? = change.after?["replicas"].podCount.map { max($0, change.state.minReplicasAfter ?? 0) }
-        let unused: Int = replicas.map { max(0, most.after.pods - $0) } ?? 0
-        let pods: Int = surplusPods.surge + max(0, surplusPods.slow - unused)
-        return Int(clamping: (held * Int128(pods) + Int128(surplusPods.all - 1)) / Int128(surplusPods.all))
-    }
 
     /// Why the cost of an increase is not known.
     var problem: String? {
