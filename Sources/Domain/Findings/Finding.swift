@@ -106,6 +106,7 @@ package enum Finding: Sendable, Hashable {
     case grantCeilingExceeded(grant: String, resource: String, found: Int, limit: Int)
     case grantSpent(grant: String, limit: Money, currency: String, until: Timestamp)
     case grantNotApplicable(cause: String)
+    case surgeExceedsGrant(grant: String, found: Int, limit: Int)
     case outsideOfGrant(grant: String, until: Timestamp)
 
     // MARK: The requester

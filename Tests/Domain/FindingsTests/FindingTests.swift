@@ -116,6 +116,7 @@ struct FindingTests {
             until: Timestamp(seconds: 1_798_000_000)),
         .grantNotApplicable(cause: "it covers no DaemonSet"),
         .outsideOfGrant(grant: "sweep", until: Timestamp(seconds: 1_798_000_000)),
+        .surgeExceedsGrant(grant: "sweep", found: 5, limit: 4),
         .surgeExceedsGPUs(added: 8, limit: 16, policy: "shop"),
     ]
 

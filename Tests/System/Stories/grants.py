@@ -249,6 +249,37 @@ class GrantStory(EndStory):
         task = self.refused(lambda: self.agent.delete(pod), "also covers 3 GPUs while pods are terminating")
         until("it waits for a person", lambda: self.status(make("AgentTask", task, self.name)).get("needs"))
 
+    def ready_pods(self, size, grace):
+        server = self.named("Deployment", "server", size=size)
+        server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = grace
+        self.passes(server)
+        until("the pods are ready", lambda: self.status(server).get("readyReplicas") == size)
+        self.note = "no replacement exceeded the grant"
+        return [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("server")]
+
+    def longer_grace(self):
+        self.begin(gpus=2)
+        pod = self.ready_pods(2, grace=30)[0]
+        self.refused(lambda: self.agent.delete(pod, gracePeriodSeconds=300), "3 GPUs while pods are terminating")
+        patiently(lambda: self.agent.delete(pod))
+
+    def deleting_tasks(self):
+        """Three tasks each delete a pod and create something else, and the grant has room for one replacement."""
+        self.begin(gpus=5)
+        tasks = []
+        for number, pod in enumerate(self.ready_pods(4, grace=600)[:3]):
+            target = {"apiVersion": "v1", "kind": "Pod", "name": pod["metadata"]["name"]}
+            cache = {"apiVersion": "apps/v1", "kind": "Deployment", "name": f"cache-{number}"}
+            changes = [
+                {"name": "restart", "operation": "Delete", "target": target},
+                {"name": "cache", "target": cache, "spec": self.workload("Deployment", cache["name"], 1, 0)["spec"]},
+            ]
+            spec = {"agent": "bot", "objective": "Restart a pod", "justification": "It hangs", "changes": changes}
+            tasks.append(self.passes(make("AgentTask", f"restart-{number}", self.name, spec=spec)))
+        until("one pod is replaced", lambda: self.pods() >= 5)
+        self.expect_steady(time.time() + 10, lambda: self.pods() == 5, "the replacements exceed the grant")
+        until("two tasks say why they wait", lambda: sum("of at most 5" in str(self.status(t)) for t in tasks) == 2)
+
     def slow_wake(self):
         scale = self.slow_server(gpus=3)
         patiently(lambda: scale(0))

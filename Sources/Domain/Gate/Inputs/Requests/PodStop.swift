@@ -18,7 +18,7 @@ package struct PodStop: Sendable, Hashable {
     var generation: Int64?
     /// Set if the change starts or widens one, which the cache may not show yet.
     var rollout: RolloutProgress?
-    /// Those that an autoscaler can replace while they are still terminating.
+    /// Those that their owner or an autoscaler can replace while they are still terminating.
     var restored: Int = 0
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }

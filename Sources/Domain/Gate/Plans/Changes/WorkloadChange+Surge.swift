@@ -55,10 +55,13 @@ extension GateContext {
             $0.until == nil && $0.stopsWithin == nil && $0.owner.flatMap(objects.owner) == id
         }
         return Dictionary(grouping: own, by: \.template.set).flatMap { set, pods -> [Int] in
-            var shape = WorkloadShape()
-            shape.podSets = [set]
-            let size = WorkloadSize(of: shape, in: namespace, pools, prices: prices)
-            return Array(repeating: min(size.gpusOutside, 1 << 20), count: pods.count)
+            Array(repeating: min(size(ofPod: set, in: namespace, pools).gpusOutside, 1 << 20), count: pods.count)
         }
+    }
+
+    func size(ofPod set: PodSet, in namespace: String, _ pools: PoolRoom) -> WorkloadSize {
+        var shape = WorkloadShape()
+        shape.podSets = [set]
+        return WorkloadSize(of: shape, in: namespace, pools, prices: prices)
     }
 }

@@ -167,7 +167,7 @@ extension PodStop {
         guard leavesFewer || loss.turnover.stopped.count > loss.baseline.stopped.count else { return nil }
         self.init(kind: change.kind.name, name: change.target, remaining: leavesFewer ? loss.turnover.remaining : .max)
         if loss.cause == .deletion {
-            (uid, remaining) = (change.targetUID, 0)
+            (uid, remaining, restored) = (change.targetUID, 0, change.isReplacedWhileStopping ? 1 : 0)
         } else if change.through == nil {
             (spec, generation) = (change.after, change.state.generation)
             (rollout, restored) = (change.widenedRollout, change.podsRestoredWhileStopping)

@@ -81,9 +81,10 @@ extension TargetChange {
 
     /// The same for the deletion of one pod. Only a StatefulSet and a DaemonSet wait until it is gone.
     var isReplacedWhileStopping: Bool {
-        kind == .pod && operation == .delete && ![nil, .statefulSet, .daemonSet].contains(state.owner)
+        let chosen: JSONValue? = direct?.otherFields.first { $0.path == "/deleteOptions/gracePeriodSeconds" }?.to
+        return kind == .pod && operation == .delete && ![nil, .statefulSet, .daemonSet].contains(state.owner)
             && PodView(["status": state.status ?? [:]]).isWorking
-            && before?["terminationGracePeriodSeconds"].podCount ?? 0 > RolloutProgress.briefGrace
+            && (chosen ?? before?["terminationGracePeriodSeconds"]).podCount ?? 0 > RolloutProgress.briefGrace
     }
 
     /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.

@@ -45,7 +45,7 @@ extension GateContext {
             grant.ownAccess = Set(secrets.map { GrantedFields.Access.secret.value($0.target) })
             return self.request(request, under: grant) {
                 request.onlyDeletesOwnedPods
-                    ? isPodOfGrant($0, in: request.namespace, active.status)
+                    ? isPodOfGrant($0.target, in: request.namespace, active.status)
                     : isOwn($0, in: request.namespace, under: active.status)
             }
         }.filter { granted in
@@ -63,16 +63,6 @@ extension GateContext {
         guard change.before == nil, change.after != nil else { return false }
         return Self.companions.contains(change.kind) || change.kind == .claim || usesGPUs(change, in: namespace)
             || GrantedFields(specOf: change).gaps.contains { $0.isCovered(by: Set(grant.terms.listedAccess)) }
-    }
-
-    private func isPodOfGrant(_ change: TargetChange, in namespace: String, _ grant: GrantStatus) -> Bool {
-        guard let objects = commitments.existing[namespace]?.workloads, let pod = objects.pods[change.target] else {
-            return false
-        }
-        let leased = Set(
-            commitments.leases.filter { $0.grant == grant.id && $0.endedAt == nil && $0.isForeign != true }.map(\.id))
-        return objects.chain(from: WorkloadID(.pod, change.target), ownedBy: pod.owner) { leased.contains($0) }
-            .contains(where: leased.contains)
     }
 
     /// Marks the changes whose targets are the agent's own under a grant.

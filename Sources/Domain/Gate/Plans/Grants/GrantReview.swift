@@ -49,10 +49,7 @@ struct GrantReview {
     /// What nobody has accepted yet.
     var gaps: [GrantedFields.Gap] {
         guard change.state.isGranted, change.through == nil else { return [] }
-        let later: [String] = context.commitments.grantPeriods.filter {
-            $0.namespace == namespace && $0.task == grant.task
-        }.flatMap(\.accepted)
-        let accepted: Set<String> = grant.ownAccess.union(terms.listedAccess + terms.accepted + later)
+        let accepted: Set<String> = context.values(acceptedFor: grant, in: namespace)
         if change.operation == .delete || onlyShrinks {
             return decoded.replacedGPUs > 0 ? [surge].compactMap(\.self).filter { !$0.isCovered(by: accepted) } : []
         }
@@ -147,5 +144,14 @@ struct GrantReview {
         }
         return decoded.workload?.addsGPUs == true
             ? "the write adds GPUs to a workload that was not created under it, which a lease can limit" : nil
+    }
+}
+
+extension GateContext {
+    /// What the terms of a grant list, and what approvers have accepted since.
+    func values(acceptedFor grant: ActiveGrant, in namespace: String) -> Set<String> {
+        let later: [String] = commitments.grantPeriods.filter { $0.namespace == namespace && $0.task == grant.task }
+            .flatMap(\.accepted)
+        return grant.ownAccess.union(grant.status.terms.listedAccess + grant.status.terms.accepted + later)
     }
 }

@@ -37,7 +37,7 @@ struct GrantRoom {
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
         leaving = LeavingPods(
             of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context, after: stops)
-        used.gpus = leaving.gpus
+        used.gpus = leaving.gpus + context.gpus(replacedAfter: stops, in: namespace, grant)
         for place in own {
             let lease: WorkloadLease = counted[place]
             // Until a workload has been read, the pods with its name can be those of the one that it replaces.
@@ -66,7 +66,9 @@ struct GrantRoom {
         // `add` counts the stops of the request itself.
         let earlier: [PodStop] = request.changes.flatMap(\.state.otherStops).filter { stop in
             stop.restored > 0
-                && !request.changes.contains { stop.isAbout($0) && stop.generation == $0.state.generation }
+                && !request.changes.contains {
+                    stop.isAbout($0) && (stop.uid != nil || stop.generation == $0.state.generation)
+                }
         }
         self.init(of: grant, in: request.namespace, others, context, after: Set(earlier))
     }

@@ -82,7 +82,11 @@ extension DecodedChange {
                 change.direct?.otherFields.first { $0.path == "/deleteOptions/\(name)" }?.to
             }
             let grace: String? = option("gracePeriodSeconds").map {
-                $0 == 0 ? ", without a grace period" : ", with its grace period shortened to \($0.integerValue ?? 0)s"
+                let isLonger: Bool =
+                    $0.integerValue ?? 0 > change.before?["terminationGracePeriodSeconds"]?.integerValue ?? .max
+                return $0 == 0
+                    ? ", without a grace period"
+                    : ", with its grace period \(isLonger ? "extended" : "shortened") to \($0.integerValue ?? 0)s"
             }
             let dependents: String? = option("propagationPolicy").map {
                 $0 == "Orphan" ? ", and leave its dependents running" : ", and delete its dependents" + gpus

@@ -49,7 +49,7 @@ extension Gate {
             let finding = input.changes.lazy.compactMap(input.grant(leftBy:)).first.map({
                 Finding.outsideOfGrant(grant: $0.task, until: $0.until)
             })
-                ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy))
+                ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy)) ?? input.surgeBeyondGrant
         {
             let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)

@@ -24,6 +24,8 @@ extension GateInput {
         let policies: [CompiledPolicy] = context.policies.policies.filter {
             $0.enforcement == .enforce && PolicyScope($0, of: self) != nil
         }
-        return surge(beyondLimitsOf: policies).map { BuiltInRules.approval(because: $0).0.message }
+        return (surge(beyondLimitsOf: policies) ?? surgeBeyondGrant).map {
+            BuiltInRules.approval(because: $0).0.message
+        }
     }
 }

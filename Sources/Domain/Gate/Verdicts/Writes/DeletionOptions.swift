@@ -3,7 +3,7 @@ import JSON
 
 /// What the DeleteOptions of a request do to an object, by the rules of the API server.
 enum DeletionOptions {
-    /// The options that a plan must show: those that force a deletion or orphan dependents, and all that alter a
+    /// The options that a plan must show: those that force a deletion, keep GPUs for longer or orphan dependents, and all that alter a
     /// deletion that has begun.
     static func unusual(_ options: JSONValue?, for object: JSONValue, of kind: TargetKind) -> JSONObject {
         guard let options else { return JSONObject() }
@@ -16,7 +16,12 @@ enum DeletionOptions {
         if policy == nil, !isMarked(object), leavesPodsByDefault(object, of: kind) { policy = "Orphan" }
         if policy == "Orphan" { unusual["propagationPolicy"] = policy }
         if seconds == 0, hasGracePeriod(object, of: kind) { unusual["gracePeriodSeconds"] = 0 }
-        guard isMarked(object) else { return unusual }
+        guard isMarked(object) else {
+            if let seconds, kind == .pod, prolongsGPUs(of: object, to: seconds) {
+                unusual["gracePeriodSeconds"] = .integer(seconds)
+            }
+            return unusual
+        }
         let pending: JSONValue = propagation(of: object)
         if pending == "Background", orphansByDefault.contains(kind) { policy = policy ?? "Orphan" }
         if let policy, policy != pending { unusual["propagationPolicy"] = policy }
@@ -38,6 +43,13 @@ enum DeletionOptions {
         guard propagation(of: object) == "Background" else { return propagation(of: object) == "Orphan" }
         let isStopped: Bool = object[path: "spec", "suspend"] == true && object.number(at: "status", "active") == 0
         return orphansByDefault.contains(kind) && !object.isFinishedJob && !isStopped
+    }
+
+    /// Whether a pod that would stop quickly keeps its GPUs beside its replacement instead.
+    private static func prolongsGPUs(of pod: JSONValue, to seconds: Int64) -> Bool {
+        seconds > RolloutProgress.briefGrace
+            && pod[path: "spec", "terminationGracePeriodSeconds"].podCount ?? 0 <= RolloutProgress.briefGrace
+            && pod[path: "metadata", "ownerReferences"] != nil && PodTemplate(pod: pod["spec"] ?? [:]).set.mayCost
     }
 
     private static func isMarked(_ object: JSONValue) -> Bool {
