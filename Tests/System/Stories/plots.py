@@ -55,6 +55,7 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("rollback-hook", "stuck-sibling", "raised-autoscaler", "traded-room")},
     **{name: Plot("rollout", name) for name in ("restored-pods", "woken-autoscaler", "fitting-revision")},
     **{name: Plot("rollout", name) for name in ("larger-pods", "larger-ordinals", "larger-revision")},
+    **{name: Plot("rollout", name) for name in ("lent-room", "lent-range")},
     "smaller-pods": Plot("chart", "smaller-pods"),
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),

@@ -137,6 +137,23 @@ class RolloutStory(Team):
         until("its pods are terminating", lambda: not self.status(item).get("replicas"))
         self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}))
 
+    def lent_room(self, size=0):
+        """A person uses the room of an autoscaler while that does not need it."""
+        item = self.admin.create(self.workload("Deployment", "chat", size))
+        self.autoscale(4)
+        borrower = self.server("borrower", 6 - size)
+
+        def scale():
+            return self.agent.patch(item, {"spec": {"replicas": size + 1}})
+
+        self.refused(scale, "exceed the limit of 7")
+        self.admin.patch(borrower, {"spec": {"replicas": 0}})
+        until("the room is free", lambda: "borrower" not in str(self.observer.pods.all(self.name)))
+        patiently(scale)
+
+    def lent_range(self):
+        self.lent_room(size=2)
+
     def larger_pods(self, kind="Deployment", size=2):
         """The old pod has three GPUs, and stays if the new ones fail."""
         item, spec = self.server("chat", 1, kind=kind, gpus=3), self.workload(kind, "chat", size, 1)["spec"]

@@ -180,7 +180,8 @@ final class WorkloadChange: Sendable {
             new = new?.multiplied(by: 1 + changes[0].runningJobs)
         }
         return (
-            old?.scaled(least: changes.compactMap(\.state.minReplicasBefore).max(), most: most(\.before)),
+            old?.scaled(
+                least: changes[0].wakes ? 0 : changes.compactMap(\.state.minReplicasBefore).max(), most: most(\.before)),
             new?.scaled(least: changes.compactMap(\.state.minReplicasAfter).max(), most: most(\.after))
         )
     }

@@ -95,6 +95,9 @@ extension TargetChange {
         return pods.allSatisfy { PodView($0).spec["nodeName"] == nil }
     }
 
+    /// Whether it scales a workload up from zero, where an autoscaler leaves it alone.
+    var wakes: Bool { through == nil && before?["replicas"] == 0 && after?["replicas"].podCount ?? 0 > 0 }
+
     var changesTemplate: Bool { operation != .delete && before?["template"] != after?["template"] }
 }
 

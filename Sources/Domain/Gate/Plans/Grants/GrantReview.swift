@@ -77,7 +77,7 @@ struct GrantReview {
         let changesPods: Bool =
             change.before?["replicas"] != nil && decoded.differences.contains { $0.path.hasPrefix("/spec/") }
         guard changesPods || decoded.replacedGPUs > 0, let gpus = decoded.grantFit?.surge else { return nil }
-        let isStopping: Bool = decoded.replacedGPUs > 0 || change.before?["replicas"] == 0
+        let isStopping: Bool = decoded.replacedGPUs > 0 || change.wakes
         return GrantedFields.Gap(
             value: "\(gpus)\(isStopping ? GrantedFields.whileTerminating : GrantedFields.duringRollout)",
             paths: [decoded.differences.first?.path ?? "/spec"])

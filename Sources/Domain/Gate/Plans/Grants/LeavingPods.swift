@@ -80,8 +80,8 @@ struct LeavingPods {
     func shift(by change: TargetChange, growth: Int) -> Int {
         guard let own = slow[WorkloadID(change.kind, change.target)] else { return 0 }
         if change.kind == .statefulSet { return -min(max(0, growth), own.beyond / Accelerators.unitsPerGPU) }
-        let wakes: Bool = change.before?["replicas"] == 0 && change.after?["replicas"].podCount ?? 0 > 0
-        return wakes || (change.changesTemplate && change.keepsOldPods) ? Accelerators.gpus(inUnits: own.within) : 0
+        return change.wakes || (change.changesTemplate && change.keepsOldPods)
+            ? Accelerators.gpus(inUnits: own.within) : 0
     }
 }
 

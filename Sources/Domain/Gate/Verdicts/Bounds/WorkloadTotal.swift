@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 /// What the workloads of one scope add to the total of a policy, before and after a request. Verdicts and the policy's
@@ -112,6 +113,12 @@ extension WorkloadChange {
         if addedLeast > 0 { old = max(0, min(old, new - addedLeast)) }
         // The change adds nothing, so a previous amount that was unknown is at least the new one.
         if !raises { old = max(old, new) }
+        // More replicas within an autoscaler's range start pods as a higher minimum does.
+        if measure == .count(.gpus), change.through == nil, change.mostReplicas != nil,
+            let from = change.before?["replicas"].podCount, let to = change.after?["replicas"].podCount, to > from
+        {
+            old = max(0, min(old, new - Int128(most.after.gpusOutside(ofPods: to - from))))
+        }
         // Helm writes all autoscalers concurrently, so the room that one frees can come too late for another.
         if keepingPods, scaler != nil { new = max(old, new, betweenWrites.map(value) ?? 0) }
         guard let present else { return (old, new, new - old) }
