@@ -62,7 +62,7 @@ package enum Finding: Sendable, Hashable {
         allowedAt: Timestamp?)
     case scaleHistoryIncomplete(target: String, window: DurationString)
     case tooManyGPUs(scope: String, before: Int, found: Int, limit: Int)
-    case surgeExceedsGPUs(added: Int, limit: Int, policy: String)
+    case surgeExceedsGPUs(found: Int, limit: Int, policy: String)
     case jobHasTooManyGPUs(target: String, found: Int, limit: Int)
     case jobRunsTooLong(target: String, found: DurationString, limit: DurationString)
     case jobCostsTooMuch(target: String, found: Money, limit: Money)

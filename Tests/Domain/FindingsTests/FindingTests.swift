@@ -117,7 +117,7 @@ struct FindingTests {
         .grantNotApplicable(cause: "it covers no DaemonSet"),
         .outsideOfGrant(grant: "sweep", until: Timestamp(seconds: 1_798_000_000)),
         .surgeExceedsGrant(grant: "sweep", found: 5, limit: 4),
-        .surgeExceedsGPUs(added: 8, limit: 16, policy: "shop"),
+        .surgeExceedsGPUs(found: 18, limit: 16, policy: "shop"),
     ]
 
     private static func text(of path: String) throws -> String {

@@ -56,7 +56,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("restored-pods", "woken-autoscaler", "fitting-revision")},
     **{name: Plot("rollout", name) for name in ("larger-pods", "larger-ordinals", "larger-revision")},
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range")},
-    "smaller-pods": Plot("chart", "smaller-pods"),
+    **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

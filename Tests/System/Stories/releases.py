@@ -187,6 +187,30 @@ class ChartStory(ReleaseStory):
         until("the limit is raised", lambda: self.status(policy).get("observedGeneration") == 3)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
 
+    def fewer_pods(self):
+        """A rollback scales the failed revision, which has the larger pods, back up."""
+        self.save(self.workload("Deployment", "a", 6, 1))
+        self.install_under_limit(9)
+        self.save(self.workload("Deployment", "a", 2, 2))
+        task = re.search(r"interlock wait (\S+)", self.helm("upgrade", "web", self.chart))[1]
+        until("it has a plan", lambda: self.status(make("AgentTask", task, self.name)).get("plan"))
+        why = " ".join(self.interlock("why", task, check=False).split())
+        require(re.search(r"during its rollback, up to 1[5-8] GPUs can exceed the limit of 9", why), why)
+
+    def gpu_hook(self):
+        """The limit has room for only one version of the hook at a time."""
+        hook = self.workload("Deployment", "warm", size=1, gpus=2)
+        hook["metadata"]["annotations"] = {
+            "helm.sh/hook": "pre-upgrade,pre-rollback",
+            "helm.sh/hook-delete-policy": "hook-succeeded",
+        }
+        self.save(self.web, hook)
+        self.install_under_limit(4)
+        for item in hook, self.web:
+            item["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, hook, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
     def raised_autoscaler(self):
         """A workload and its autoscaler have one price in the plan, and two writes."""
 

@@ -9,6 +9,18 @@ extension WorkloadChange {
         return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
     }
 
+    /// The most that it takes beyond its new size while a rollback restores the earlier template and replicas.
+    var rollbackSurgeGPUs: Int {
+        let (old, new) = (most.before, most.after)
+        guard change.changesTemplate, old.pods > 0, new.pods > 0 else { return 0 }
+        let sizes: [Int] = [old, new].map { $0.gpusOutside(ofPods: 1) }.sorted()
+        if change.kind == .statefulSet { return max(0, old.pods - new.pods) * old.gpusOutside(ofPods: 1) }
+        guard change.kind == .deployment, change.before?[path: "strategy", "type"] != "Recreate" else { return 0 }
+        let strategy = RolloutStrategy(of: .deployment, change.before, replicas: old.pods)
+        let surge: Int = change.keepsOldPods ? old.pods : min(old.pods, strategy.surge + strategy.overlap)
+        return max(0, old.pods * sizes[1] + surge * sizes[0] - new.gpusOutside)
+    }
+
     /// What the old pods of a rollout take beyond the size of the new ones, as far as the totals do not have it.
     private var gpusOfLargerPods: Int {
         let (old, new) = (most.before, most.after)

@@ -4,9 +4,12 @@ import InterlockAPI
 extension GateInput {
     /// The first GPU limit that the extra pods of rollouts exceed, including the unfinished ones of other workloads. They are
     /// usually gone within minutes, so that requires approval and is no denial.
-    func surge(beyondLimitsOf policies: [CompiledPolicy]) -> Finding? {
+    ///
+    /// - Parameter extraGPUs: of each changed workload.
+    func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
+    {
         let surging: [WorkloadChange] = workloads.changed.filter {
-            $0.surgeGPUs > 0 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
+            extraGPUs($0) > 0 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
         }
         for policy in surging.isEmpty ? [] : policies {
             let bounds: PolicyBounds? = policy.content.bounds
@@ -23,12 +26,14 @@ extension GateInput {
                                 namespace: request.namespace, agent: $0.counted?.agent, task: $0.counted?.task))
                 }
                 guard !own.isEmpty else { continue }
-                let extra: Int = own.reduce(gpusOfOtherRollouts(under: policy, in: scope)) { $0 + $1.surgeGPUs }
-                let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - $1.surgeGPUs }
-                guard extra > 0,
-                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after + Int128(uncounted) > limit
-                else { continue }
-                return .surgeExceedsGPUs(added: extra, limit: limit, policy: policy.name)
+                let extra: Int = own.reduce(gpusOfOtherRollouts(under: policy, in: scope)) { $0 + extraGPUs($1) }
+                let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
+                guard extra > 0 else { continue }
+                let peak: Int128 =
+                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after + Int128(uncounted)
+                if peak > limit {
+                    return .surgeExceedsGPUs(found: Int(clamping: peak), limit: limit, policy: policy.name)
+                }
             }
         }
         return nil

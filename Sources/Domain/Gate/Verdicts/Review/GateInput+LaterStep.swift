@@ -1,5 +1,6 @@
 import Findings
 import InterlockAPI
+import JSON
 
 /// A task can reach a step long after its admission, when other writes have changed the pods that the step counted on.
 extension GateInput {
@@ -18,14 +19,25 @@ extension GateInput {
         return nil
     }
 
-    /// Why its rollout has no room under a GPU limit now; nil if it has.
+    /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
     package var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }
-        let policies: [CompiledPolicy] = context.policies.policies.filter {
-            $0.enforcement == .enforce && PolicyScope($0, of: self) != nil
-        }
-        return (surge(beyondLimitsOf: policies) ?? surgeBeyondGrant).map {
+        return (surge(beyondLimitsOf: enforcedPolicies) ?? surgeBeyondGrant).map {
             BuiltInRules.approval(because: $0).0.message
         }
+    }
+
+    /// The same for the rollback that its approval covers.
+    var lackOfRoomForRollback: String? {
+        guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true,
+            workloads.changed.contains(where: { $0.rollbackSurgeGPUs > $0.surgeGPUs }),
+            case .surgeExceedsGPUs(let found, let limit, let policy)? = surge(
+                beyondLimitsOf: enforcedPolicies, extraGPUs: { max($0.surgeGPUs, $0.rollbackSurgeGPUs) })
+        else { return nil }
+        return "during its rollback, up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
+    }
+
+    private var enforcedPolicies: [CompiledPolicy] {
+        context.policies.policies.filter { $0.enforcement == .enforce && PolicyScope($0, of: self) != nil }
     }
 }

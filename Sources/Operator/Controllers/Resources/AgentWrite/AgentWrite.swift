@@ -49,7 +49,7 @@ struct AgentWrite: Sendable {
         whole.parts = writes + rollbackHooks
         whole.task = Self.task(for: whole.parts, titled: title, of: review, agent: task.spec.agent, in: namespace)
         for index in writes.count..<whole.parts.count {
-            whole.task.spec.writes[index].name = "\(WriteMachine.rollbackHookPrefix)\(index + 1)"
+            whole.task.spec.writes[index].name = "\(HelmRollback.hookPrefix)\(index + 1)"
         }
         whole.request = cluster.planner(in: namespace).request(
             for: .write(uid: review.uid, as: whole.task),

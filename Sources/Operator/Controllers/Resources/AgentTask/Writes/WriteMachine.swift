@@ -10,13 +10,12 @@ enum WriteMachine {
     /// How long after the admission the requester can make its writes. Their cost is reserved for that long.
     static let timeout: DurationString = .hours(1)
 
-    /// Begins the name of a write that Helm makes only if the upgrade fails. Its task succeeds without it.
-    static let rollbackHookPrefix: String = "rollback-hook-"
-
     /// The steps, where no hook of a rollback is awaited any longer if the other writes are over.
     static func skippingRollbackHooks(_ steps: [StepStatus]) -> [StepStatus] {
         guard steps.contains(where: { $0.phase == .done }),
-            steps.allSatisfy({ $0.phase != .waiting && ($0.phase != .pending || $0.name.hasPrefix(rollbackHookPrefix)) }
+            steps.allSatisfy({
+                $0.phase != .waiting && ($0.phase != .pending || $0.name.hasPrefix(HelmRollback.hookPrefix))
+            }
             )
         else { return steps }
         return steps.map { $0.phase == .pending ? moved($0, to: .skipped) : $0 }

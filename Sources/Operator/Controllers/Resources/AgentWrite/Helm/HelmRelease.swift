@@ -1,3 +1,4 @@
+import Gate
 import HTTPServer
 import InterlockAPI
 import JSON
@@ -17,7 +18,7 @@ struct HelmRelease: Sendable {
 
         /// Approvers read it and their approval binds it, so it says whether the way back is included.
         func objective(for release: String) -> String {
-            "helm \(word) \(release)" + (self == .install || self == .upgrade ? ", and its rollback if it fails" : "")
+            "helm \(word) \(release)" + (self == .install || self == .upgrade ? HelmRollback.objectiveSuffix : "")
         }
     }
 

@@ -1,0 +1,6 @@
+/// How the request for a Helm command says that it includes the rollback after a failure.
+package enum HelmRollback {
+    package static let objectiveSuffix: String = ", and its rollback if it fails"
+    /// Begins the name of a write that Helm makes only if the upgrade fails. Its task succeeds without it.
+    package static let hookPrefix: String = "rollback-hook-"
+}
