@@ -158,7 +158,7 @@ class RolloutStory(Team):
         """The old pod has three GPUs, and stays if the new ones fail."""
         item, spec = self.server("chat", 1, kind=kind, gpus=3), self.workload(kind, "chat", size, 1)["spec"]
         task = self.refused(lambda: self.agent.patch(item, {"spec": spec}), "interlock wait")
-        until("the request names the limit", lambda: "limit of 7" in str(self.status(make("AgentTask", task, self.name))))
+        until("it names the limit", lambda: "limit of 7" in str(self.status(make("AgentTask", task, self.name))))
 
     def larger_ordinals(self):
         self.larger_pods("StatefulSet", size=5)

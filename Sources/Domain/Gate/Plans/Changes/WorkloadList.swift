@@ -102,7 +102,7 @@ public struct WorkloadList: Sendable, Hashable {
         }
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
-        let changed = input.workloads.changed
+        let changed = input.workloads.changed.filter { !request.defers($0.change) }
         for workload in changed where workload.isOrphaning { passOn(workload.counted, in: context) }
         for workload in changed where request.agent != nil && !workload.grows {
             noteLowering(of: workload, in: request.namespace)

@@ -41,12 +41,7 @@ struct WorkloadTotal {
                 request.changes.count { $0.direct != nil } > 1
                 && survey.changed.contains { $0.raises || $0.betweenWrites != nil }
             for workload in survey.changed where policy.counts(workload.change, of: request) {
-                // The hooks of a rollback run after those of the upgrade, and each counts when it is written.
-                if request.changes.count > 1, workload.change.createsHook,
-                    workload.change.name.hasPrefix(HelmRollback.hookPrefix)
-                {
-                    continue
-                }
+                guard !request.defers(workload.change) else { continue }
                 add(workload, measure, for: scope, of: request, to: &sums, &granted)
             }
         }
