@@ -75,7 +75,7 @@ package struct FindingSentence: Sendable {
         case .scaleHistoryIncomplete(let target, let window):
             "\(target) was scaled so often within \(window) that its smallest size is unknown, so \(bound) cannot be checked; try again after a period without changes"
         case .surgeExceedsGPUs(let found, let limit, let name):
-            "through this change, an unfinished rollout or an autoscaler, new pods start before the old ones are gone, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
+            "through this change, an unfinished rollout or an autoscaler, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
         case .tooManyGPUs(let scope, let before, let found, let limit):
             "\(found) GPUs in \(scope) exceed \(set(limit)); before the change, the total is \(before)"
         case .jobHasTooManyGPUs(let target, let found, let limit): "\(found) GPUs of \(target) exceed \(set(limit))"

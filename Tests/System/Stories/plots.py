@@ -57,6 +57,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("larger-pods", "larger-ordinals", "larger-revision")},
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range")},
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
+    **{name: Plot("chart", name) for name in ("slow-rollback", "wide-range", "late-hook", "hanging-hook")},
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

@@ -192,10 +192,50 @@ class ChartStory(ReleaseStory):
         self.save(self.workload("Deployment", "a", 6, 1))
         self.install_under_limit(9)
         self.save(self.workload("Deployment", "a", 2, 2))
+        self.expect_warning("during its rollback, up to 22 GPUs can exceed the limit of 9")
+
+    def expect_warning(self, words):
         task = re.search(r"interlock wait (\S+)", self.helm("upgrade", "web", self.chart))[1]
         until("it has a plan", lambda: self.status(make("AgentTask", task, self.name)).get("plan"))
         why = " ".join(self.interlock("why", task, check=False).split())
-        require(re.search(r"during its rollback, up to 1[5-8] GPUs can exceed the limit of 9", why), why)
+        require(words in why, why)
+
+    def slow_rollback(self):
+        server = self.workload("Deployment", "a", 4)
+        server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+        self.save(server)
+        self.install_under_limit(5)
+        server["spec"]["replicas"] = 1
+        self.save(server, self.hook)
+        self.expect_warning("during its rollback, up to 8 GPUs can exceed the limit of 5")
+
+    def expect_return(self, sizes, other):
+        """An upgrade changes the replicas of one Deployment, and breaks another."""
+        self.save(self.workload("Deployment", "a", sizes[0]), self.web, other)
+        self.install_under_limit(5)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.workload("Deployment", "a", sizes[1]), self.web, other, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
+    def wide_range(self):
+        self.expect_return((3, 1), self.scaler_of("a", 8))
+
+    def late_hook(self):
+        hook = self.workload("Deployment", "warm", size=1, gpus=2)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "post-rollback"}
+        self.expect_return((1, 4), hook)
+
+    def hanging_hook(self):
+        """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""
+        hook = self.workload("Job", "warm", size=1, gpus=2)
+        hook["metadata"]["name"] += "-{{.Release.Revision}}"
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade,pre-rollback"}
+        self.save(self.web, hook)
+        self.install_under_limit(4)
+        self.save(self.web, hook, self.hook)
+        self.expect_warning("its rollback is denied if its hooks find no room")
+        self.expect("exceed the limit of 4", "upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
+        require("pending-rollback" not in self.helm("history", "web"), "the release is left pending")
 
     def gpu_hook(self):
         """The limit has room for only one version of the hook at a time."""

@@ -9,16 +9,28 @@ extension WorkloadChange {
         return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
     }
 
+    /// For more replicas within the range of an autoscaler: the GPUs of that range that stay unused. Nil for any other change.
+    var unusedRangeGPUs: Int? {
+        guard change.through == nil, change.mostReplicas != nil, most.after.gpusOutside > 0,
+            let from = change.before?["replicas"].podCount, let to = change.after?["replicas"].podCount, to > from
+        else { return nil }
+        return most.after.gpusOutside(ofPods: max(0, most.after.pods - to))
+    }
+
     /// The most that it takes beyond its new size while a rollback restores the earlier template and replicas.
     var rollbackSurgeGPUs: Int {
         let (old, new) = (most.before, most.after)
-        guard change.changesTemplate, old.pods > 0, new.pods > 0 else { return 0 }
+        guard change.before?["replicas"] != nil, old.pods > 0 else { return 0 }
+        let removed: Int = old.gpusOutside(ofPods: max(0, old.pods - new.pods))
+        // The removed pods return, and a Deployment does not wait until their predecessors are gone.
+        let returning: Int = removed * (change.kind != .statefulSet && change.hasSlowPods ? 2 : 1)
+        guard change.changesTemplate, new.pods > 0, change.kind == .deployment,
+            change.before?[path: "strategy", "type"] != "Recreate"
+        else { return returning }
         let sizes: [Int] = [old, new].map { $0.gpusOutside(ofPods: 1) }.sorted()
-        if change.kind == .statefulSet { return max(0, old.pods - new.pods) * old.gpusOutside(ofPods: 1) }
-        guard change.kind == .deployment, change.before?[path: "strategy", "type"] != "Recreate" else { return 0 }
         let strategy = RolloutStrategy(of: .deployment, change.before, replicas: old.pods)
         let surge: Int = change.keepsOldPods ? old.pods : min(old.pods, strategy.surge + strategy.overlap)
-        return max(0, old.pods * sizes[1] + surge * sizes[0] - new.gpusOutside)
+        return max(0, old.pods * sizes[1] + surge * sizes[0] + removed - new.gpusOutside)
     }
 
     /// What the old pods of a rollout take beyond the size of the new ones, as far as the totals do not have it.

@@ -71,7 +71,7 @@ extension TargetChange {
         return max(0, min(old, mostReplicas ?? 0) - new)
     }
 
-    private var hasSlowPods: Bool {
+    var hasSlowPods: Bool {
         var pods: [PodView] = [PodView.template(in: before)]
         if case .found(let found)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) {
             pods += found.map(PodView.init).filter(\.isActive)

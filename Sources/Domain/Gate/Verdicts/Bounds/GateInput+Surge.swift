@@ -9,7 +9,7 @@ extension GateInput {
     func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
     {
         let surging: [WorkloadChange] = workloads.changed.filter {
-            extraGPUs($0) > 0 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
+            extraGPUs($0) > 0 || $0.unusedRangeGPUs != nil || $0.most.after.gpusOutside > $0.most.before.gpusOutside
         }
         for policy in surging.isEmpty ? [] : policies {
             let bounds: PolicyBounds? = policy.content.bounds
@@ -28,9 +28,12 @@ extension GateInput {
                 guard !own.isEmpty else { continue }
                 let extra: Int = own.reduce(gpusOfOtherRollouts(under: policy, in: scope)) { $0 + extraGPUs($1) }
                 let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
-                guard extra > 0 else { continue }
+                // No limit denies replicas within an autoscaler's range, although a person may have given its room to others.
+                let unused: [Int] = own.compactMap(\.unusedRangeGPUs)
+                guard extra > 0 || !unused.isEmpty else { continue }
                 let peak: Int128 =
-                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after + Int128(uncounted)
+                    PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after
+                    + Int128(extra > 0 ? uncounted : -unused.reduce(0, +))
                 if peak > limit {
                     return .surgeExceedsGPUs(found: Int(clamping: peak), limit: limit, policy: policy.name)
                 }

@@ -1,5 +1,4 @@
 import InterlockAPI
-import JSON
 import KubeCore
 
 /// What the workloads of one scope add to the total of a policy, before and after a request. Verdicts and the policy's
@@ -14,6 +13,8 @@ struct WorkloadTotal {
     /// Why it is not known what the request adds.
     private(set) var unknownIncrease: ChangeProblem?
     private var keepsStoppedPods: Bool = false
+    /// What still counts while Helm restores the objects, but is free for the hooks that follow. A plan lists its hooks last.
+    private var freedByRollback: Int128 = 0
     /// What the changes so far add, and the most that they have added.
     private var steps: (sum: Int128, peak: Int128) = (0, 0)
 
@@ -67,7 +68,14 @@ struct WorkloadTotal {
         _ workload: WorkloadChange, _ measure: Measure, for scope: SpendScope, of request: ChangeRequest,
         to sums: inout (before: WorkloadSum, after: WorkloadSum), _ granted: inout GrantSums
     ) {
-        let values = workload.counts(measure, keepingPods: keepsStoppedPods)
+        var values = workload.counts(measure, keepingPods: keepsStoppedPods, isRollback: request.isApprovedRollback)
+        if request.isApprovedRollback, workload.change.runsAfterRollback {
+            let taken: Int128 = min(freedByRollback, max(0, values.after - values.before))
+            freedByRollback -= taken
+            values.after -= taken
+        } else if request.isApprovedRollback {
+            freedByRollback += values.after - workload.counts(measure, keepingPods: false).after
+        }
         let gpus = workload.counts(.count(.gpus), keepingPods: keepsStoppedPods)
         increase += values.increase
         // As with a pool, whoever scales up a workload pays for all of it from then on. See
@@ -101,8 +109,9 @@ struct WorkloadTotal {
 
 extension WorkloadChange {
     /// What the workload counts before and after the change, with the pods that it has.
-    fileprivate func counts(_ measure: Measure, keepingPods: Bool) -> (before: Int128, after: Int128, increase: Int128)
-    {
+    fileprivate func counts(_ measure: Measure, keepingPods: Bool, isRollback: Bool = false) -> (
+        before: Int128, after: Int128, increase: Int128
+    ) {
         func value(_ size: WorkloadSize) -> Int128 { WorkloadAmount(size).value(of: measure) }
         let estimated = value(most.before)
         var (old, new) = (estimated, value(most.after))
@@ -111,15 +120,9 @@ extension WorkloadChange {
         // Raising an autoscaler's minimum is also an increase. The maximum was already counted, so the previous
         // amount is lowered and the new total stays the same.
         let addedLeast = value(least.after) - value(least.before)
-        if addedLeast > 0 { old = max(0, min(old, new - addedLeast)) }
+        if addedLeast > 0, !isRollback { old = max(0, min(old, new - addedLeast)) }
         // The change adds nothing, so a previous amount that was unknown is at least the new one.
         if !raises { old = max(old, new) }
-        // More replicas within an autoscaler's range start pods as a higher minimum does.
-        if measure == .count(.gpus), change.through == nil, change.mostReplicas != nil,
-            let from = change.before?["replicas"].podCount, let to = change.after?["replicas"].podCount, to > from
-        {
-            old = max(0, min(old, new - Int128(most.after.gpusOutside(ofPods: to - from))))
-        }
         // Helm writes all autoscalers concurrently, so the room that one frees can come too late for another.
         if keepingPods, scaler != nil { new = max(old, new, betweenWrites.map(value) ?? 0) }
         guard let present else { return (old, new, new - old) }

@@ -34,8 +34,8 @@ extension Gate {
         {
             explanation.cause += "; \(surge)"
         }
-        if assessment.verdict.decision == .requireApproval, let surge = input.lackOfRoomForRollback {
-            explanation.cause += "; \(surge)"
+        if assessment.verdict.decision == .requireApproval {
+            for reason in input.lackOfRoomForRollback { explanation.cause += "; \(reason)" }
         }
         if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
             assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact }),

@@ -28,13 +28,21 @@ extension GateInput {
     }
 
     /// The same for the rollback that its approval covers.
-    var lackOfRoomForRollback: String? {
-        guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true,
-            workloads.changed.contains(where: { $0.rollbackSurgeGPUs > $0.surgeGPUs }),
-            case .surgeExceedsGPUs(let found, let limit, let policy)? = surge(
-                beyondLimitsOf: enforcedPolicies, extraGPUs: { max($0.surgeGPUs, $0.rollbackSurgeGPUs) })
-        else { return nil }
-        return "during its rollback, up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
+    var lackOfRoomForRollback: [String] {
+        guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true
+        else { return [] }
+        func excess(with gpus: (WorkloadChange) -> Int) -> String? {
+            guard workloads.changed.contains(where: { gpus($0) > $0.surgeGPUs }),
+                case .surgeExceedsGPUs(let found, let limit, let policy)? = surge(
+                    beyondLimitsOf: enforcedPolicies, extraGPUs: { max($0.surgeGPUs, gpus($0)) })
+            else { return nil }
+            return "up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
+        }
+        let hooks: String? = excess { request.defers($0.change) ? $0.most.after.gpusOutside : 0 }
+        return [
+            excess(with: \.rollbackSurgeGPUs).map { "during its rollback, \($0)" },
+            hooks.map { "its rollback is denied if its hooks find no room, and with them \($0)" },
+        ].compactMap(\.self)
     }
 
     private var enforcedPolicies: [CompiledPolicy] {

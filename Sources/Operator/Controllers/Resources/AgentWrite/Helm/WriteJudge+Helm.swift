@@ -115,7 +115,9 @@ extension WriteJudge {
         let writes: [ObjectWrite] = whole.parts
         guard !writes.isEmpty else { return nil }
         let earlier: AgentTask? = try await openTask(forAllOf: whole)
-        if earlier?.status.phase == .applying { return nil }
+        // The task of an upgrade has reserved no room for the hooks of its rollback.
+        let hasDeferredHooks: Bool = command == .rollback && earlier?.spec.objective != whole.task.spec.objective
+        if earlier?.status.phase == .applying, !hasDeferredHooks { return nil }
         let policies: PolicySet = context.cluster.policySetNow
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
@@ -124,7 +126,7 @@ extension WriteJudge {
             try await waitForLists(within: &patience)
             verdict = preview(whole)
         }
-        if verdict.passes { return nil }
+        if verdict.passes || (verdict.outcome == .approvalNeeded && earlier?.status.phase == .applying) { return nil }
         if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
             return nil
         }
