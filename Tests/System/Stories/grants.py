@@ -280,6 +280,24 @@ class GrantStory(EndStory):
         self.expect_steady(time.time() + 10, lambda: self.pods() == 5, "the replacements exceed the grant")
         until("two tasks say why they wait", lambda: sum("of at most 5" in str(self.status(t)) for t in tasks) == 2)
 
+    def swapping_task(self):
+        self.begin(gpus=4)
+        self.ready_pods(4, grace=600)
+        specs = {"server": {"replicas": 2}, "next": self.workload("Deployment", "next", 2)["spec"]}
+        target = {"apiVersion": "apps/v1", "kind": "Deployment"}
+        changes = [{"name": name, "target": target | {"name": name}, "spec": spec} for name, spec in specs.items()]
+        spec = {"agent": "bot", "objective": "Move two GPUs", "justification": "They are idle", "changes": changes}
+        task = self.passes(make("AgentTask", "swap", self.name, spec=spec))
+        verdict = until("it has a verdict", lambda: self.status(task).get("verdict"))
+        require("would have 6 GPUs" in str(verdict), str(verdict))
+
+    def persons_range(self):
+        self.begin(gpus=2)
+        self.admin.create(self.scaler_of("other", most=4))
+        other = make("Deployment", "other", self.name)
+        self.refused(lambda: self.agent.patch(other, {"spec": {"replicas": 2}}), "this leaves grant")
+        self.note = "the GPUs outside of the grant needed a person"
+
     def slow_wake(self):
         scale = self.slow_server(gpus=3)
         patiently(lambda: scale(0))

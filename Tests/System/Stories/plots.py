@@ -66,7 +66,7 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued", "corrected-try")},
     **{name: Plot("grant", name) for name in ("extension", "replay", "audited-grant", "slow-scale-down")},
     **{name: Plot("grant", name) for name in ("slow-wake", "restored-room", "slow-deletion")},
-    **{name: Plot("grant", name) for name in ("longer-grace", "deleting-tasks")},
+    **{name: Plot("grant", name) for name in ("longer-grace", "deleting-tasks", "swapping-task", "persons-range")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -228,6 +228,9 @@ final class WorkloadChange: Sendable {
     /// Unlike `raises`, this includes the GPUs that a pool pays for.
     var addsGPUs: Bool { raises || (mayGrow && most.after.gpus > most.before.gpus) }
 
+    /// This also includes more replicas within the range of an autoscaler, which the totals have already.
+    var startsGPUs: Bool { addsGPUs || unusedRangeGPUs != nil }
+
     /// Why the cost of an increase is not known.
     var problem: String? {
         guard raises else { return nil }

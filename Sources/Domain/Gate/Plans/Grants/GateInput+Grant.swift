@@ -57,7 +57,7 @@ extension GateInput {
     func grant(leftBy change: DecodedChange) -> GrantPeriod? {
         guard request.grant == nil, !context.commitments.grantPeriods.isEmpty else { return nil }
         let growsPool: Bool = pools.contains { $0.change === change && $0.increase(of: .count(.gpus)) > 0 }
-        guard growsPool || change.workload?.addsGPUs == true else { return nil }
+        guard growsPool || change.workload?.startsGPUs == true else { return nil }
         return context.commitments.grantPeriods.filter {
             $0.namespace == request.namespace && $0.gpus > 0 && $0.until > context.now
                 && ($0.user == request.requester || $0.agent == request.agent?.name)

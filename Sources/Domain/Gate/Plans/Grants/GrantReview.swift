@@ -142,7 +142,7 @@ struct GrantReview {
             let most: Int64 = max(Int64(terms.maxReplicas ?? 0), field.from?.integerValue ?? 0, 1)
             if !(1...most).contains(field.to?.integerValue ?? 0) { return "it allows 1 to \(most) replicas" }
         }
-        return decoded.workload?.addsGPUs == true
+        return decoded.workload?.startsGPUs == true
             ? "the write adds GPUs to a workload that was not created under it, which a lease can limit" : nil
     }
 }

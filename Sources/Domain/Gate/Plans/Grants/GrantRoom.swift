@@ -84,10 +84,19 @@ struct GrantRoom {
         }
         let size: LeasedSize? = decoded.change.state.lease == nil ? nil : LeasedSize(of: decoded, kinds)
         guard size != nil || decoded.replacedGPUs > 0 else { return nil }
-        let limit: Int = max(used.gpus, terms.gpus)
+        let (earlier, limit): (Int, Int) = (used.gpus, max(used.gpus, terms.gpus))
         let excess: [Excess] = size.map { take($0, for: decoded) } ?? []
+        // The later changes of the request do not wait until the pods that this one stops are gone.
+        if stopsSlowly(decoded.change) { used.gpus = max(used.gpus, earlier) }
         used.gpus += decoded.replacedGPUs
         return Fit(excess: excess, surge: excess.isEmpty && used.gpus > limit ? used.gpus : nil)
+    }
+
+    private func stopsSlowly(_ change: TargetChange) -> Bool {
+        change.hasSlowPods
+            || leases.contains {
+                $0.isAbout(change, in: namespace) && $0.graceSeconds ?? 0 > RolloutProgress.briefGrace
+            }
     }
 
     /// - Returns: the ceilings that the workload exceeds with its new size.

@@ -9,7 +9,8 @@ extension GateInput {
     func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
     {
         let surging: [WorkloadChange] = workloads.changed.filter {
-            extraGPUs($0) > 0 || $0.unusedRangeGPUs != nil || $0.most.after.gpusOutside > $0.most.before.gpusOutside
+            extraGPUs($0) > 0 || ($0.unusedRangeGPUs != nil && $0.most.after.gpusOutside > 0)
+                || $0.most.after.gpusOutside > $0.most.before.gpusOutside
         }
         for policy in surging.isEmpty ? [] : policies {
             let bounds: PolicyBounds? = policy.content.bounds
