@@ -60,7 +60,7 @@ extension PlanSummary {
         }
         unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no cost estimate" : nil)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
-        undo = Undo(plan, explanation)
+        undo = Undo(plan, explanation, objective: source.task?.objective)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []
         approvals = Approvals(source)
     }
@@ -129,7 +129,7 @@ extension PlanSummary.Term {
 }
 
 extension PlanSummary.Undo {
-    fileprivate init(_ plan: PlanStatus, _ explanation: PlanExplanation) {
+    fileprivate init(_ plan: PlanStatus, _ explanation: PlanExplanation, objective: String?) {
         let losses = zip(plan.changes, explanation.changes).filter { $1.loss != nil }
         if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {
             let more = losses.count > 1 ? "; \(NumberText.count(losses.count - 1, "more change")) cannot be undone" : ""
@@ -155,6 +155,8 @@ extension PlanSummary.Undo {
             self.init(kind: .possible, text: "rolled back automatically if a change or check fails")
         } else if let tool = plan.revertingTool {
             self.init(kind: .possible, text: "\(tool) reverts it, unless you also change its source")
+        } else if objective?.hasSuffix(HelmRollback.objectiveSuffix) == true {
+            self.init(kind: .possible, text: "reversible; a rollback is up to the requester")
         } else {
             self.init(kind: .possible, text: "reversible; no automatic rollback")
         }
