@@ -293,10 +293,20 @@ class GrantStory(EndStory):
 
     def persons_range(self):
         self.begin(gpus=2)
-        self.admin.create(self.scaler_of("other", most=4))
+        scaler = self.admin.create(self.scaler_of("other", most=4))
+        scaler["spec"]["metrics"][0]["resource"]["target"]["averageUtilization"] = 5
+        self.refused(lambda: self.agent.patch(scaler, {"spec": scaler["spec"]}), "interlock wait")
         other = make("Deployment", "other", self.name)
         self.refused(lambda: self.agent.patch(other, {"spec": {"replicas": 2}}), "this leaves grant")
         self.note = "the GPUs outside of the grant needed a person"
+
+    def wider_autoscaler(self):
+        self.begin(gpus=2)
+        self.ready_pods(1, grace=1)
+        server, scaler = make("Deployment", "server", self.name), self.admin.create(self.scaler_of("server", most=4))
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 4}}), "would have 4 GPUs")
+        self.refused(lambda: self.agent.patch(scaler, {"spec": {"minReplicas": 4}}), "would have 4 GPUs")
+        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 2}}))
 
     def slow_wake(self):
         scale = self.slow_server(gpus=3)

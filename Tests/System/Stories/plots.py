@@ -65,7 +65,7 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("second-try", "last-run", "stuck-rollout", "scratch")},
     **{name: Plot("grant", name) for name in ("slow-stop", "slow-restart", "requeued", "corrected-try")},
     **{name: Plot("grant", name) for name in ("extension", "replay", "audited-grant", "slow-scale-down")},
-    **{name: Plot("grant", name) for name in ("slow-wake", "restored-room", "slow-deletion")},
+    **{name: Plot("grant", name) for name in ("slow-wake", "restored-room", "slow-deletion", "wider-autoscaler")},
     **{name: Plot("grant", name) for name in ("longer-grace", "deleting-tasks", "swapping-task", "persons-range")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},

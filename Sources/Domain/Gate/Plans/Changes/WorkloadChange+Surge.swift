@@ -11,9 +11,7 @@ extension WorkloadChange {
 
     /// For more replicas within the range of an autoscaler: the GPUs of that range that stay unused. Nil for any other change.
     var unusedRangeGPUs: Int? {
-        guard change.through == nil, change.mostReplicas != nil, most.after.gpus > 0,
-            let from = change.before?["replicas"].podCount, let to = change.after?["replicas"].podCount, to > from
-        else { return nil }
+        guard change.through == nil, most.after.gpus > 0, let to = change.raisedReplicas else { return nil }
         return most.after.gpusOutside(ofPods: max(0, most.after.pods - to))
     }
 

@@ -95,6 +95,15 @@ extension TargetChange {
         return pods.allSatisfy { PodView($0).spec["nodeName"] == nil }
     }
 
+    /// The replicas to which it raises an autoscaled workload, directly or through the minimum; nil for any other change.
+    var raisedReplicas: Int? {
+        if through != nil { return state.minReplicasAfter.flatMap { $0 > state.replicas ?? .max ? $0 : nil } }
+        guard mostReplicas != nil, let from = before?["replicas"].podCount, let to = after?["replicas"].podCount,
+            to > from
+        else { return nil }
+        return max(to, state.minReplicasAfter ?? 0)
+    }
+
     /// Whether it scales a workload up from zero, where an autoscaler leaves it alone.
     var wakes: Bool { through == nil && before?["replicas"] == 0 && after?["replicas"].podCount ?? 0 > 0 }
 

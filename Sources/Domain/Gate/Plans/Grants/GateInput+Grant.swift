@@ -1,5 +1,6 @@
 import Findings
 import InterlockAPI
+import JSON
 import KubeCore
 
 extension GateInput {
@@ -40,7 +41,7 @@ extension GateInput {
         let status: GrantStatus = grant.status
         return changes.flatMap { change -> [Finding] in
             guard let fit = change.grantFit else { return [] }
-            if change.workload?.addsGPUs == true, status.left(at: context.now) == .zero,
+            if change.workload?.startsGPUs == true, status.left(at: context.now) == .zero,
                 let budget = status.terms.budget
             {
                 return [
@@ -57,11 +58,21 @@ extension GateInput {
     func grant(leftBy change: DecodedChange) -> GrantPeriod? {
         guard request.grant == nil, !context.commitments.grantPeriods.isEmpty else { return nil }
         let growsPool: Bool = pools.contains { $0.change === change && $0.increase(of: .count(.gpus)) > 0 }
-        guard growsPool || change.workload?.startsGPUs == true else { return nil }
+        guard growsPool || change.workload?.startsGPUs == true || retunesAutoscaler(of: change) else { return nil }
         return context.commitments.grantPeriods.filter {
             $0.namespace == request.namespace && $0.gpus > 0 && $0.until > context.now
                 && ($0.user == request.requester || $0.agent == request.agent?.name)
         }.max { $0.until < $1.until }
+    }
+
+    /// Other metrics can drive a GPU workload to the maximum of its autoscaler.
+    private func retunesAutoscaler(of scaled: DecodedChange) -> Bool {
+        guard scaled.change.through != nil, scaled.workload?.most.after.gpus ?? 0 > 0,
+            let actor = request.changes.first(where: { $0.name == scaled.change.stepName }), actor.operation != .delete
+        else { return false }
+        return ["metrics", "behavior", "targetCPUUtilizationPercentage", "triggers"].contains {
+            actor.before?[$0] != actor.after?[$0]
+        }
     }
 
     /// For the end of the sentence about a change; empty if no grant or lease has a bearing on it.

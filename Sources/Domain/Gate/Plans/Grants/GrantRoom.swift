@@ -125,6 +125,12 @@ struct GrantRoom {
         // The lease may already have the size of a raised default, which nobody has admitted.
         if change.change.state.containerDefaults.isNew { before.gpus = others.gpus }
         let lasting: [Excess] = excess(of: others.combined(with: size, by: +), over: before)
+        // A person's autoscaler can have a range beyond the grant, which is no room for the agent.
+        if lasting.isEmpty, let replicas = change.change.raisedReplicas, size.pods > 0 {
+            let found: Int =
+                others.gpus + (min(size.gpus, 1 << 20) * min(replicas, size.pods) + size.pods - 1) / size.pods
+            if size.gpus > 0, found > terms.gpus { return [("GPUs", found, terms.gpus)] }
+        }
         return lasting.isEmpty && change.change.through != nil ? passing : lasting
     }
 

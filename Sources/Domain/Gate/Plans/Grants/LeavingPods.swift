@@ -96,7 +96,7 @@ extension DecodedChange {
     var restartedGPUs: Int {
         guard let size = workload?.most.before, change.before != nil else { return 0 }
         if change.through != nil {
-            return change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max ? size.gpus : 0
+            return change.raisedReplicas == nil ? 0 : size.gpus
         }
         if change.operation == .delete {
             let isReplaced: Bool =
