@@ -217,6 +217,21 @@ class ChartStory(ReleaseStory):
         self.save(self.workload("Deployment", "a", sizes[1]), self.web, other, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
 
+    def enabled_autoscaler(self, enables=True):
+        """A chart has either replicas or an autoscaler."""
+        fixed, scaled = self.workload("Deployment", "a", 3), self.workload("Deployment", "a", 3)
+        del scaled["spec"]["replicas"]
+        scaled["spec"]["template"]["spec"]["containers"][0]["command"] = ["serve"]
+        before, after = [(fixed, self.role), (scaled, self.scaler_of("a", 4, least=2))][:: 1 if enables else -1]
+        self.save(self.web, *before)
+        self.install_under_limit(16)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, *after, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "30s")
+
+    def disabled_autoscaler(self):
+        self.enabled_autoscaler(enables=False)
+
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))
 

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 
 extension Gate {
     /// Why the writes of a request exceed the terms of their admitted plan; nil if they do not.
@@ -37,8 +38,30 @@ extension GateInput {
         func isSameTarget(_ other: DecodedChange) -> Bool {
             other.change.kind == change.kind && other.change.target == change.target
         }
-        let inputs: [GateInput] =
-            changes.count(where: isSameTarget) > 1 ? [self, GateInput(alone, in: context, hasTotals: false)] : [self]
+        var requests: [ChangeRequest] = changes.count(where: isSameTarget) > 1 ? [alone] : []
+        if change.through != nil,
+            let spec = changes.first(where: { isSameTarget($0) && $0.change.through == nil })?.change.after
+        {
+            let isNew: Bool = alone.changes.first?.before == nil
+            alone.changes = alone.changes.map { $0.name == change.name ? $0.scaling(spec, byNewAutoscaler: isNew) : $0 }
+            requests.append(alone)
+        }
+        let inputs: [GateInput] = [self] + requests.map { GateInput($0, in: context, hasTotals: false) }
         return inputs.flatMap { $0.changes.filter(isSameTarget).compactMap($0.hourlyIncrease) }.max()
+    }
+}
+
+extension TargetChange {
+    /// The change through an autoscaler once its workload has this spec. A chart that adds an autoscaler first resets the replicas.
+    fileprivate func scaling(_ spec: JSONValue, byNewAutoscaler isNew: Bool) -> TargetChange {
+        var later: TargetChange = self
+        (later.before, later.after) = (spec, spec)
+        later.after?["replicas"] = after?["replicas"]
+        if isNew {
+            later.state.minReplicasBefore = spec["replicas"].podCount ?? 1
+        } else {
+            later.before?["replicas"] = before?["replicas"]
+        }
+        return later
     }
 }

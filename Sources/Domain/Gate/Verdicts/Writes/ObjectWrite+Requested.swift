@@ -160,7 +160,9 @@ extension RequestedWrite {
 
 extension ObjectWrite {
     /// Whether it takes an admitted write back: its target is as that write left it, and becomes what it was before.
-    package func reverses(_ write: RequestedWrite, admitted: AdmittedTarget) -> Bool {
+    ///
+    /// - Parameter isAutoscaled: whether an autoscaler may have changed the replicas since that write.
+    package func reverses(_ write: RequestedWrite, admitted: AdmittedTarget, isAutoscaled: Bool = false) -> Bool {
         guard write.target.kind == target.kind, write.target.name == target.name else { return false }
         let scales: Bool = write.patch.contains { $0["path"] == "/spec/replicas" }
         var result: JSONValue = after ?? [:]
@@ -175,8 +177,12 @@ extension ObjectWrite {
         case (.update, .update):
             // A rollback cannot remove the keys that came from `stringData`.
             if isRewritten, marks.after == admitted.after { return true }
+            var live: JSONValue? = stored
+            if isAutoscaled, let replicas = write.patch.last(where: { $0["path"] == "/spec/replicas" })?["value"] {
+                live?["spec"]?["replicas"] = replicas
+            }
             return isEarlier && (scales || before?[path: "spec", "replicas"] == after?[path: "spec", "replicas"])
-                && (isRewritten || Self.progress(of: write, admitted: admitted, live: stored) == .written)
+                && (isRewritten || Self.progress(of: write, admitted: admitted, live: live) == .written)
         default: return false
         }
     }

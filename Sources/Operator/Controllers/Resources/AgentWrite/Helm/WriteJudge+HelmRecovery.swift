@@ -71,7 +71,8 @@ extension WriteJudge {
             let repeatsHook: Bool =
                 requested.createsHook && task.status.plan?.changes.contains(where: part.isPlanned) == true
             return objectives.contains(task.spec.objective)
-                && (repeatsHook || part.reverses(requested, admitted: admitted))
+                && (repeatsHook
+                    || part.reverses(requested, admitted: admitted, isAutoscaled: change.mostReplicas != nil))
         }
     }
 }
