@@ -58,7 +58,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range")},
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     **{name: Plot("chart", name) for name in ("slow-rollback", "wide-range", "late-hook", "hanging-hook")},
-    **{name: Plot("chart", name) for name in ("enabled-autoscaler", "disabled-autoscaler")},
+    **{name: Plot("chart", name) for name in ("enabled-autoscaler", "disabled-autoscaler", "early-hook")},
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

@@ -2,8 +2,9 @@
 
 import json
 import re
+import threading
 
-from api import Refusal, documents, make, require, run, until
+from api import Refusal, documents, make, require, run, timestamp, until
 from team import Team, patiently
 
 
@@ -239,6 +240,20 @@ class ChartStory(ReleaseStory):
         hook = self.workload("Deployment", "warm", size=1, gpus=2)
         hook["metadata"]["annotations"] = {"helm.sh/hook": "post-rollback"}
         self.expect_return((1, 4), hook)
+
+    def early_hook(self):
+        """The Job has finished before the replicas return."""
+        hook = self.workload("Job", "warm", size=1, gpus=2)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-rollback"}
+
+        def finish():
+            until("the hook runs", lambda: self.observer.running(self.name, "warm"), seconds=300)
+            pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("warm"))
+            state = {"running": None, "terminated": {"exitCode": 0, "finishedAt": timestamp()}}
+            self.world.kubelets.report(pod, "Succeeded", False, state)
+
+        threading.Thread(target=finish, daemon=True).start()
+        self.expect_return((3, 1), hook)
 
     def hanging_hook(self):
         """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""

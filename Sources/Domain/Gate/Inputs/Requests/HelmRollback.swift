@@ -11,10 +11,3 @@ extension ChangeRequest {
         change.createsHook && change.name.hasPrefix(HelmRollback.hookPrefix) && changes.count { $0.through == nil } > 1
     }
 }
-
-extension TargetChange {
-    /// For a change of a rollback: whether Helm makes it only after it has restored all objects.
-    var runsAfterRollback: Bool {
-        createsHook && state.annotations[WrittenContent.hookAnnotation]?.contains("pre-rollback") == false
-    }
-}

@@ -13,8 +13,7 @@ struct WorkloadTotal {
     /// Why it is not known what the request adds.
     private(set) var unknownIncrease: ChangeProblem?
     private var keepsStoppedPods: Bool = false
-    /// What still counts while Helm restores the objects, but is free for the hooks that follow. A plan lists its hooks last.
-    private var freedByRollback: Int128 = 0
+    private var rollback: RollbackRoom = RollbackRoom()
     /// What the changes so far add, and the most that they have added.
     private var steps: (sum: Int128, peak: Int128) = (0, 0)
 
@@ -69,12 +68,10 @@ struct WorkloadTotal {
         to sums: inout (before: WorkloadSum, after: WorkloadSum), _ granted: inout GrantSums
     ) {
         var values = workload.counts(measure, keepingPods: keepsStoppedPods, isRollback: request.isApprovedRollback)
-        if request.isApprovedRollback, workload.change.runsAfterRollback {
-            let taken: Int128 = min(freedByRollback, max(0, values.after - values.before))
-            freedByRollback -= taken
-            values.after -= taken
-        } else if request.isApprovedRollback {
-            freedByRollback += values.after - workload.counts(measure, keepingPods: false).after
+        if request.isApprovedRollback {
+            values.after -= rollback.overlap(
+                of: workload.change, adding: values.after - values.before,
+                keeping: values.after - workload.counts(measure, keepingPods: false).after)
         }
         let gpus = workload.counts(.count(.gpus), keepingPods: keepsStoppedPods)
         increase += values.increase
