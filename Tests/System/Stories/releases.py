@@ -226,6 +226,7 @@ class ChartStory(ReleaseStory):
         before, after = [(fixed, self.role), (scaled, self.scaler_of("a", 4, least=2))][:: 1 if enables else -1]
         self.save(self.web, *before)
         self.install_under_limit(16)
+        until("its replicas have settled", lambda: self.status(fixed).get("readyReplicas", 0) > 1)
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(self.web, *after, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "30s")
