@@ -306,7 +306,14 @@ class GrantStory(EndStory):
         server, scaler = make("Deployment", "server", self.name), self.admin.create(self.scaler_of("server", most=4))
         self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 4}}), "would have 4 GPUs")
         self.refused(lambda: self.agent.patch(scaler, {"spec": {"minReplicas": 4}}), "would have 4 GPUs")
+        self.refused(lambda: self.agent.create(self.named("Job", "next")), "would have 5 GPUs")
+        eager = {"spec": {"behavior": {"scaleDown": {"selectPolicy": "Disabled"}}}}
+        self.refused(lambda: self.agent.patch(scaler, eager), "would have 4 GPUs")
         patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 2}}))
+        patiently(lambda: self.agent.patch(scaler, {"spec": {"maxReplicas": 2}}))
+        larger = self.named("Deployment", "server", size=2, gpus=2)["spec"]
+        larger["strategy"] = {"type": "Recreate", "rollingUpdate": None}
+        self.refused(lambda: self.agent.patch(server, {"spec": larger}), "would have 4 GPUs")
 
     def slow_wake(self):
         scale = self.slow_server(gpus=3)

@@ -104,6 +104,14 @@ extension TargetChange {
         return max(to, state.minReplicasAfter ?? 0)
     }
 
+    /// For an autoscaler: whether it changes how the replicas are chosen within its range.
+    var changesScalingMetrics: Bool {
+        operation != .delete
+            && ["metrics", "behavior", "targetCPUUtilizationPercentage", "triggers"].contains {
+                before?[$0] != after?[$0]
+            }
+    }
+
     /// Whether it scales a workload up from zero, where an autoscaler leaves it alone.
     var wakes: Bool { through == nil && before?["replicas"] == 0 && after?["replicas"].podCount ?? 0 > 0 }
 

@@ -1,6 +1,5 @@
 import Findings
 import InterlockAPI
-import JSON
 import KubeCore
 
 extension GateInput {
@@ -67,12 +66,8 @@ extension GateInput {
 
     /// Other metrics can drive a GPU workload to the maximum of its autoscaler.
     private func retunesAutoscaler(of scaled: DecodedChange) -> Bool {
-        guard scaled.change.through != nil, scaled.workload?.most.after.gpus ?? 0 > 0,
-            let actor = request.changes.first(where: { $0.name == scaled.change.stepName }), actor.operation != .delete
-        else { return false }
-        return ["metrics", "behavior", "targetCPUUtilizationPercentage", "triggers"].contains {
-            actor.before?[$0] != actor.after?[$0]
-        }
+        scaled.change.through != nil && scaled.workload?.most.after.gpus ?? 0 > 0
+            && request.changes.contains { $0.name == scaled.change.stepName && $0.changesScalingMetrics }
     }
 
     /// For the end of the sentence about a change; empty if no grant or lease has a bearing on it.

@@ -25,6 +25,8 @@ struct GrantRoom {
     /// Places in `leases`, in the order of their admission.
     private var started: [Int] = []
     private(set) var waiting: [Int] = []
+    /// The names of the request's changes that give an autoscaler other metrics.
+    private var retuned: Set<String> = []
 
     init(
         of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext,
@@ -70,7 +72,11 @@ struct GrantRoom {
                     stop.isAbout($0) && (stop.uid != nil || stop.generation == $0.state.generation)
                 }
         }
-        self.init(of: grant, in: request.namespace, others, context, after: Set(earlier))
+        let objects: NamespaceWorkloads? = context.commitments.existing[request.namespace]?.workloads
+        self.init(
+            of: grant, in: request.namespace, others.map { $0.withAutoscalers(among: objects) }, context,
+            after: Set(earlier))
+        retuned = Set(request.changes.filter(\.changesScalingMetrics).map(\.name))
     }
 
     /// Adds the next change of a request; nil if that takes no room.
@@ -124,6 +130,8 @@ struct GrantRoom {
         if own?.oldPodMilliGPUs != nil { before.gpus = others.gpus + (change.workload?.most.before.gpus ?? 0) }
         // The lease may already have the size of a raised default, which nobody has admitted.
         if change.change.state.containerDefaults.isNew { before.gpus = others.gpus }
+        // A grant that is already too full lets its workloads stay as they are, but none of them can grow into that excess.
+        if change.needsMoreGPUs || (size.gpus > 0 && retuned.contains(change.change.stepName)) { before.gpus = 0 }
         let lasting: [Excess] = excess(of: others.combined(with: size, by: +), over: before)
         // A person's autoscaler can have a range beyond the grant, which is no room for the agent.
         if lasting.isEmpty, let replicas = change.change.raisedReplicas, size.pods > 0 {
@@ -199,6 +207,17 @@ extension WorkloadLease {
         return rest
     }
 
+    /// With the maximum of an autoscaler that a person has added or raised since the workload was last read.
+    fileprivate func withAutoscalers(among objects: NamespaceWorkloads?) -> WorkloadLease {
+        guard endedAt == nil, [.deployment, .statefulSet].contains(kind), let size, size.pods > 0,
+            let most = objects?.scalers.values.filter({ $0.target == id }).map(\.replicas.upperBound).max(),
+            most > size.pods
+        else { return self }
+        var scaled: WorkloadLease = self
+        scaled.size = size.combined(with: nil) { amount, _ in min(amount, 1 << 40) * min(most, 1 << 20) / size.pods }
+        return scaled
+    }
+
     /// Returns a held workload to its queue.
     mutating func release() {
         if isHeld == true { (isHeld, isResumed, message) = (nil, true, nil) }
@@ -206,6 +225,12 @@ extension WorkloadLease {
 }
 
 extension DecodedChange {
+    /// Whether the spec of an existing workload gets more GPUs.
+    fileprivate var needsMoreGPUs: Bool {
+        guard let sizes = workload?.most, change.before != nil, change.before != change.after else { return false }
+        return sizes.after.gpus > sizes.before.gpus
+    }
+
     /// The cache has no pods without GPUs, so it would not show when such a workload starts.
     var waitsInQueue: Bool {
         workload?.isWaiting == true && workload?.most.after.gpus ?? 0 > 0 && change.kind != .cronJob
