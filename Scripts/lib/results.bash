@@ -100,8 +100,8 @@ limited_tests() {
     ) &
     watch=$!
     wait "$tests" || status=$?
-    kill "$watch" 2>/dev/null || true
-    wait "$watch" 2>/dev/null || true
+    # A subshell that has only just started still has the handler of the trap above, and would lose a SIGTERM.
+    { kill -KILL "$watch" && wait "$watch"; } 2>/dev/null || true
     kill -KILL -- "-$tests" 2>/dev/null || true
     if [ -s "$late" ]; then status=124; fi
     rm -f "$late"

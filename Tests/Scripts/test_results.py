@@ -109,6 +109,10 @@ class Checks(ProjectTest):
         builds = ["FuzzTests,JSONTests,GateTests", "GateTests", "all"]
         self.assertEqual((self.project / "builds").read_text().splitlines(), builds)
 
+    def test_a_watchdog_that_misses_sigterm_does_not_fail_the_run(self):
+        self.write("Tests/Domain/GateTests/Empty.swift", "")
+        self.assertEqual(self.shell("trap '' TERM; Scripts/test --targets GateTests", TEST_LIMIT="30")[0], 0)
+
     def test_the_tests_and_the_program_share_one_build(self):
         self.write("Tests/Domain/GateTests/Empty.swift", "")
         self.shell("Scripts/test; Scripts/test --targets GateTests; Scripts/build --product interlock")
