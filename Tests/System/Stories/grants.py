@@ -315,6 +315,16 @@ class GrantStory(EndStory):
         larger["strategy"] = {"type": "Recreate", "rollingUpdate": None}
         self.refused(lambda: self.agent.patch(server, {"spec": larger}), "would have 4 GPUs")
 
+    def former_autoscaler(self):
+        self.begin(gpus=2)
+        self.ready_pods(2, grace=1)
+        scaler = self.admin.create(self.scaler_of("server", most=8))
+        patiently(lambda: self.agent.patch(scaler, {"spec": {"maxReplicas": 7}}))
+        self.admin.delete(scaler)
+        server = self.named("Deployment", "server", size=2)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.refused(lambda: self.agent.patch(server, {"spec": server["spec"]}), "3 GPUs during a rollout")
+
     def slow_wake(self):
         scale = self.slow_server(gpus=3)
         patiently(lambda: scale(0))

@@ -97,7 +97,11 @@ extension TargetChange {
 
     /// The replicas to which it raises an autoscaled workload, directly or through the minimum; nil for any other change.
     var raisedReplicas: Int? {
-        if through != nil { return state.minReplicasAfter.flatMap { $0 > state.replicas ?? .max ? $0 : nil } }
+        if through != nil {
+            // An autoscaler leaves a workload at zero alone.
+            guard let replicas = state.replicas, replicas > 0 else { return nil }
+            return state.minReplicasAfter.flatMap { $0 > replicas ? $0 : nil }
+        }
         guard mostReplicas != nil, let from = before?["replicas"].podCount, let to = after?["replicas"].podCount,
             to > from
         else { return nil }

@@ -90,7 +90,15 @@ struct GrantRoom {
         }
         let size: LeasedSize? = decoded.change.state.lease == nil ? nil : LeasedSize(of: decoded, kinds)
         guard size != nil || decoded.replacedGPUs > 0 else { return nil }
-        let (earlier, limit): (Int, Int) = (used.gpus, max(used.gpus, terms.gpus))
+        var earlier: Int = used.gpus
+        // A lease keeps the maximum of a lowered or deleted autoscaler until it is read again, which is no room for a rollout.
+        if size != nil, decoded.change.before?["replicas"] != nil, let live = decoded.workload?.most.before.gpus,
+            let own = started.first(where: { isReplaced(leases[$0], by: decoded.change) }).flatMap({ leases[$0].size }),
+            own.oldPodMilliGPUs == nil
+        {
+            earlier -= max(0, own.gpus - live)
+        }
+        let limit: Int = max(earlier, terms.gpus)
         let excess: [Excess] = size.map { take($0, for: decoded) } ?? []
         // The later changes of the request do not wait until the pods that this one stops are gone.
         if stopsSlowly(decoded.change) { used.gpus = max(used.gpus, earlier) }
