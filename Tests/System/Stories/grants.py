@@ -325,6 +325,18 @@ class GrantStory(EndStory):
         server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.refused(lambda: self.agent.patch(server, {"spec": server["spec"]}), "3 GPUs during a rollout")
 
+    def widened_rollout(self):
+        self.begin(gpus=3)
+        self.ready_pods(2, grace=1)
+        server = self.named("Deployment", "server", size=2)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        patiently(lambda: self.agent.patch(server, {"spec": server["spec"]}))
+        until("the rollout is stuck", lambda: self.status(server)["replicas"] == 3)
+        scaler = self.admin.create(self.scaler_of("server", most=8))
+        patiently(lambda: self.agent.patch(server, {"metadata": {"annotations": {"note": "stuck"}}}))
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 3}}), "GPUs during a rollout")
+        self.refused(lambda: self.agent.patch(scaler, {"spec": {"minReplicas": 3}}), "would have 10 GPUs")
+
     def slow_wake(self):
         scale = self.slow_server(gpus=3)
         patiently(lambda: scale(0))

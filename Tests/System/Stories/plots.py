@@ -68,7 +68,7 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("extension", "replay", "audited-grant", "slow-scale-down")},
     **{name: Plot("grant", name) for name in ("slow-wake", "restored-room", "slow-deletion", "wider-autoscaler")},
     **{name: Plot("grant", name) for name in ("longer-grace", "deleting-tasks", "swapping-task", "persons-range")},
-    "former-autoscaler": Plot("grant", "former-autoscaler"),
+    **{name: Plot("grant", name) for name in ("former-autoscaler", "widened-rollout")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

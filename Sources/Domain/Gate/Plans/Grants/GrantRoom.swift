@@ -90,15 +90,11 @@ struct GrantRoom {
         }
         let size: LeasedSize? = decoded.change.state.lease == nil ? nil : LeasedSize(of: decoded, kinds)
         guard size != nil || decoded.replacedGPUs > 0 else { return nil }
-        var earlier: Int = used.gpus
-        // A lease keeps the maximum of a lowered or deleted autoscaler until it is read again, which is no room for a rollout.
-        if size != nil, decoded.change.before?["replicas"] != nil, let live = decoded.workload?.most.before.gpus,
-            let own = started.first(where: { isReplaced(leases[$0], by: decoded.change) }).flatMap({ leases[$0].size }),
-            own.oldPodMilliGPUs == nil
-        {
-            earlier -= max(0, own.gpus - live)
-        }
-        let limit: Int = max(earlier, terms.gpus)
+        let earlier: Int = used.gpus
+        let own: LeasedSize? = started.first { isReplaced(leases[$0], by: decoded.change) }.flatMap { leases[$0].size }
+        // Only an approver gives a rollout room beyond the size. The grant may be too full for another reason, such as an autoscaler.
+        let surges: Bool = size.map { decoded.peak(at: $0, after: own).gpus > $0.gpus } ?? false
+        let limit: Int = surges || decoded.replacedGPUs > 0 ? terms.gpus : max(earlier, terms.gpus)
         let excess: [Excess] = size.map { take($0, for: decoded) } ?? []
         // The later changes of the request do not wait until the pods that this one stops are gone.
         if stopsSlowly(decoded.change) { used.gpus = max(used.gpus, earlier) }
@@ -133,7 +129,12 @@ struct GrantRoom {
         }
         used = others.combined(with: change.peak(at: size, after: own), by: +)
         used.gpus += max(0, shift)
-        let passing: [Excess] = excess(of: used, over: before)
+        var allowed: LeasedSize = before
+        // An autoscaler that starts pods during a rollout also widens its surge.
+        if change.change.raisedReplicas != nil || change.needsMoreGPUs, used.gpus > others.gpus + size.gpus {
+            allowed.gpus = 0
+        }
+        let passing: [Excess] = excess(of: used, over: allowed)
         // A person can accept a rollout beyond the ceiling, which must not become room for a larger spec.
         if own?.oldPodMilliGPUs != nil { before.gpus = others.gpus + (change.workload?.most.before.gpus ?? 0) }
         // The lease may already have the size of a raised default, which nobody has admitted.
