@@ -241,6 +241,10 @@ class ChartStory(ReleaseStory):
         hook = self.workload("Deployment", "warm", size=1, gpus=2)
         hook["metadata"]["annotations"] = {"helm.sh/hook": "post-rollback"}
         self.expect_return((1, 4), hook)
+        ledgers = self.admin.send("GET", "/apis/interlock.dev/v1alpha1/spendledgers")["items"]
+        entries = [entry for ledger in ledgers for entry in ledger.get("status", {}).get("workloads", [])]
+        payers = [entry.get("agent") for entry in entries if (entry["namespace"], entry["name"]) == (self.name, "warm")]
+        require(payers == ["bot"], f"the payers of the hook are {payers}")
 
     def early_hook(self):
         """The Job has finished before the replicas return."""

@@ -146,6 +146,9 @@ struct AgentWrite: Sendable {
     /// The name of the task's write that this one is; nil if the task has no such plan.
     func step(in task: AgentTask) -> String? {
         guard isRequester(of: task), task.status.observedGeneration == task.metadata.generation else { return nil }
-        return task.status.plan?.changes.first(where: write.isPlanned)?.name
+        // A task reserves nothing for the hooks of a rollback, and an agent can give any write such a name.
+        return task.status.plan?.changes.first {
+            !$0.name.hasPrefix(HelmRollback.hookPrefix) && write.isPlanned(as: $0)
+        }?.name
     }
 }

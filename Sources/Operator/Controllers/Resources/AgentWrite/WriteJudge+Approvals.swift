@@ -59,9 +59,6 @@ extension WriteJudge {
         var change = pipeline.admission.request(of: task, for: named)
         // Use the user and groups of this request, which may have changed since the plan.
         (change.requester, change.requesterGroups) = (write.review.user, write.review.groups)
-        change.isApprovedRollback =
-            step.hasPrefix(HelmRollback.hookPrefix)
-            && approvedCommand(including: write.write, of: write, changes: changes) != nil
 
         var request = AdmissionRequest(
             .write, of: task, change: change,

@@ -205,7 +205,10 @@ struct WriteJudge: Sendable {
         request = try await admission.confirmingEnds(of: request)
         let command: AgentTask? = approvedCommand(including: write.write, of: write, changes: request.changes)
         request.isApprovedRollback = command != nil
-        var (verdict, input) = try await admit(request, of: write)
+        let startsHook: Bool =
+            command != nil && write.write.verb == .create && request.changes[0].isHelmHook && !write.review.isDryRun
+        var (verdict, input) =
+            try await startsHook ? admit(rollbackHook: request, of: write) : admit(request, of: write)
         if isAudited, verdict.outcome == .allowed, let input {
             var enforced: WriteVerdict = enforcedVerdict(on: input, of: write)
             enforced.isAudited = true

@@ -115,9 +115,7 @@ extension WriteJudge {
         let writes: [ObjectWrite] = whole.parts
         guard !writes.isEmpty else { return nil }
         let earlier: AgentTask? = try await openTask(forAllOf: whole)
-        // The task of an upgrade has reserved no room for the hooks of its rollback.
-        let hasDeferredHooks: Bool = command == .rollback && earlier?.spec.objective != whole.task.spec.objective
-        if earlier?.status.phase == .applying, !hasDeferredHooks { return nil }
+        if earlier?.status.phase == .applying { return nil }
         let policies: PolicySet = context.cluster.policySetNow
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
@@ -126,7 +124,7 @@ extension WriteJudge {
             try await waitForLists(within: &patience)
             verdict = preview(whole)
         }
-        if verdict.passes || (verdict.outcome == .approvalNeeded && earlier?.status.phase == .applying) { return nil }
+        if verdict.passes { return nil }
         if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
             return nil
         }
@@ -185,7 +183,8 @@ extension WriteJudge {
             whole.isRequester(of: task) && task.status.phase?.isEnd != true
                 && whole.parts.allSatisfy { write in
                     let planned: PlannedChange? = task.status.plan?.changes.first(where: write.isPlanned)
-                    return task.status.steps.contains { $0.name == planned?.name && $0.phase == .pending }
+                    return planned?.name.hasPrefix(HelmRollback.hookPrefix) == false
+                        && task.status.steps.contains { $0.name == planned?.name && $0.phase == .pending }
                 }
         }
         let cached: [AgentTask] = openTasks(of: whole).filter(isPlan)

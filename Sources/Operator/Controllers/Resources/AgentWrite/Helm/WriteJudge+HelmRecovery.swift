@@ -75,4 +75,22 @@ extension WriteJudge {
                     || part.reverses(requested, admitted: admitted, isAutoscaled: change.mostReplicas != nil))
         }
     }
+
+    /// Judges a hook that an earlier approval includes, and records its room and its payer, which that approval has not.
+    func admit(rollbackHook request: ChangeRequest, of write: AgentWrite) async throws -> (
+        verdict: WriteVerdict, input: GateInput?
+    ) {
+        try await context.grantTurns.lock(of: write.namespace).withLock {
+            let (verdict, input) = try await admit(request, of: write)
+            if verdict.outcome == .approvalNeeded, let input {
+                if context.cluster.workloadLedger.current == nil {
+                    try await pipeline.ledgers.createWorkloadLedger(ifNeededBy: input, isApproved: false)
+                }
+                try await pipeline.ledgers.updateWorkloads { list in
+                    _ = list.admit(input, isApproved: false, jobs: [AgentWrite.name: write.review.key.name])
+                }
+            }
+            return (verdict, input)
+        }
+    }
 }
