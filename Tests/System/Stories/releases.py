@@ -251,14 +251,22 @@ class ChartStory(ReleaseStory):
         hook = self.workload("Job", "warm", size=1, gpus=2)
         hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-rollback"}
 
+        is_over = threading.Event()
+
         def finish():
-            until("the hook runs", lambda: self.observer.running(self.name, "warm"), seconds=300)
+            # It has no deadline of its own, because the Helm commands of all stories take turns.
+            while not self.observer.running(self.name, "warm"):
+                if is_over.wait(0.5):
+                    return
             pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("warm"))
             state = {"running": None, "terminated": {"exitCode": 0, "finishedAt": timestamp()}}
             self.world.kubelets.report(pod, "Succeeded", False, state)
 
         threading.Thread(target=finish, daemon=True).start()
-        self.expect_return((3, 1), hook)
+        try:
+            self.expect_return((3, 1), hook)
+        finally:
+            is_over.set()
 
     def hanging_hook(self):
         """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""
