@@ -11,7 +11,7 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
-from api import Failure, crashes
+from api import Failure, crashes, timestamp
 from defaults import DefaultsStory
 from ends import EndStory
 from facts import FactsStory
@@ -66,6 +66,8 @@ def tell(world, name, turn):
         story.tear_down()
     except Exception as error:
         print(f"FAILED {name} ({plot}): {error if isinstance(error, Failure) else traceback.format_exc()}", flush=True)
+        # CI keeps only the output.
+        print(f"  its pods at {timestamp()}: {story.describe_pods()}", flush=True)
         report = story.interlock("status", "-o", "json", check=False) + json.dumps(story.events(), indent=1)
         (world.folder / f"{story.name}.log").write_text(report)
         return False

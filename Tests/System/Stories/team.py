@@ -49,7 +49,9 @@ class Team:
         return patiently(lambda: self.admin.create(item))
 
     def tear_down(self):
-        items = [*self.owned, make("GuardPolicy", f"interlock-halt-{self.policy}")]
+        # A restart can be minutes away, and the next stories need the GPUs.
+        self.admin.delete(self.owned[0])
+        items = [*self.owned[1:], make("GuardPolicy", f"interlock-halt-{self.policy}")]
         self.world.discard([item for item in items if "namespace" not in item["metadata"]])
 
     def workload(self, kind, role="work", size=2, gpus=1, fleet="fixed"):
@@ -136,6 +138,15 @@ class Team:
         return sorted(
             (item["eventTime"] or item["lastTimestamp"], item["reason"], item.get("message", "")) for item in found
         )
+
+    def describe_pods(self):
+        def describe(pod):
+            metadata, status = pod["metadata"], pod["status"]
+            state = "Terminating" if "deletionTimestamp" in metadata else status["phase"]
+            problems = "".join(f" ({item['message']})" for item in status.get("conditions", []) if item.get("message"))
+            return f"{metadata['name']} from {metadata['creationTimestamp']} is {state}{problems}"
+
+        return "; ".join(map(describe, self.observer.pods.all(self.name)[:12])) or "none"
 
     def expect_others_unharmed(self):
         lives = self.observer.of(self.name, "other")
