@@ -1,10 +1,11 @@
-import Differences
 import Gate
 import InterlockAPI
 import JSON
 import KubeCore
 import Seeds
 import Testing
+
+@testable import Differences
 
 /// The plans come from the gate, so that what it writes and what readers expect cannot drift apart.
 @Suite("The difference of a change in a status")
@@ -176,6 +177,20 @@ struct PlannedDifferenceTests {
                 "dnsPolicy: ClusterFirst", "restartPolicy: Never", "securityContext: {}", "completions: 1",
             ])
         #expect(try difference.gap == nil && difference.document(without: .removed) == ["spec": spec])
+    }
+
+    @Test("a written object is shown without the API server's defaults, and with any other value")
+    func writtenDefaults() {
+        func shown(_ kind: TargetKind, _ spec: JSONValue) -> String {
+            let content = Comparison.of(nil, ["spec": spec]).map(ServerDefaults(for: kind).removed)
+            return LineWriter.lines(of: content).map(\.text).joined()
+        }
+        #expect(!shown(.service, ["type": "NodePort", "ipFamilies": ["IPv4"]]).contains("IPv4"))
+        #expect(shown(.service, ["ipFamilies": ["IPv4", "IPv6"]]).contains("IPv4"))
+        let ports: JSONValue = [["port": 80, "protocol": "TCP"], ["port": 53, "protocol": "UDP"]]
+        let policy = shown(
+            TargetKind(group: "networking.k8s.io", name: "NetworkPolicy"), ["ingress": [["ports": ports]]])
+        #expect(!policy.contains("TCP") && policy.contains("UDP"))
     }
 
     @Test("a new object is shown exactly, in its order, from its task and its status")

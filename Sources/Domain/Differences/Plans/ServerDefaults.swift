@@ -53,8 +53,11 @@ struct ServerDefaults {
         "Service": [
             "/spec": [
                 "internalTrafficPolicy": "Cluster", "ipFamilyPolicy": "SingleStack", "sessionAffinity": "None",
-                "externalTrafficPolicy": "Cluster",
+                "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"],
             ], "/spec/ports": ["protocol": "TCP"],
+        ],
+        "NetworkPolicy.networking.k8s.io": [
+            "/spec/ingress/ports": ["protocol": "TCP"], "/spec/egress/ports": ["protocol": "TCP"],
         ],
     ]
 
@@ -121,9 +124,12 @@ struct ServerDefaults {
         case .members(var members):
             for (index, member) in members.enumerated() where !member.key.contains("/") {
                 members[index].value = marked(in: member.value, at: "\(path)/\(member.key)")
-                guard let usual = places[path]?[member.key], case .leaf(nil, let after) = member.value.content else {
-                    continue
+                guard var usual = places[path]?[member.key] else { continue }
+                var value: Comparison = member.value
+                if case .items(let items) = value.content, items.count == 1, let element = usual.arrayValue?.first {
+                    (value, usual) = (items[0], element)
                 }
+                guard case .leaf(nil, let after) = value.content else { continue }
                 members[index].value.isDefault = after == Comparison.Value(json: usual)
             }
             result.content = .members(members.filter { !$0.value.isDefault } + members.filter(\.value.isDefault))
