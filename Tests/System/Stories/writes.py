@@ -39,6 +39,19 @@ class WriteStory(Team):
             require("at most 137.60" in plan, f"the approver reads: {plan}")
         self.note = "both plans had a total"
 
+    def later_deadline(self):
+        """The approver reads the same cost as for a new Job with that deadline."""
+        job = self.workload("Job")
+        job["spec"]["activeDeadlineSeconds"] = 1200
+        patiently(lambda: self.agent.create(job))
+        for deadline, cost in (36000, "at most 137.60"), (None, "+10,044.80 per month"):
+            patch = {"spec": {"activeDeadlineSeconds": deadline}}
+            task = self.refused(lambda patch=patch: self.agent.patch(job, patch), "interlock wait")
+            until("the task has a plan", lambda task=task: "plan" in self.status(make("AgentTask", task, self.name)))
+            plan = " ".join(self.interlock("why", task, check=False).split())
+            require(cost in plan, f"the approver reads: {plan}")
+        self.note = "both plans had the whole cost"
+
     def idle_connections(self):
         """An API server keeps that many after a large chart."""
         address = f"127.0.0.1:{self.world.webhook_port}"

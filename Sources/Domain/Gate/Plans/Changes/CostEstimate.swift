@@ -82,7 +82,8 @@ struct CostEstimate: Sendable {
         let usesLeast = workload.isAboutLeast || (besideIncrease && workload.least.growth > workload.most.growth)
         let sizes = usesLeast ? workload.least : workload.most
         let start = (isSum && usesLeast == workload.isAboutLeast ? workload.start?.hourly : nil) ?? sizes.before.hourly
-        let before = Int128(min(start, sizes.before.hourly).millionths)
+        // The earlier cost would have ended, so all of it is added again, as when a lease is extended.
+        let before = workload.outlastsDeadline ? 0 : Int128(min(start, sizes.before.hourly).millionths)
         let after = Int128(sizes.after.hourly.millionths)
         millionthsBefore += before
         millionthsAfter += after

@@ -231,6 +231,12 @@ final class WorkloadChange: Sendable {
     /// This also includes more replicas within the range of an autoscaler, which the totals have already.
     var startsGPUs: Bool { addsGPUs || unusedRangeGPUs != nil }
 
+    /// Whether it postpones or removes the deadline of a run that no grant pays for.
+    var outlastsDeadline: Bool {
+        guard raises, !isScheduled, !change.state.isGranted, let durationBefore else { return false }
+        return duration.map { $0 > durationBefore } ?? true
+    }
+
     /// Why the cost of an increase is not known.
     var problem: String? {
         guard raises else { return nil }
