@@ -137,6 +137,19 @@ class GrantStory(EndStory):
         self.passes(self.named("Job", "next"))
         self.revoke(size=1)
 
+    def straggler(self):
+        """The pods that a Job has finished give their room back."""
+        self.begin(gpus=4)
+        sweep = self.passes(self.named("Job", "sweep", size=4))
+        until("its pods run", lambda: self.status(sweep).get("ready") == self.status(self.grant)["grant"]["gpus"] == 4)
+        pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("sweep")]
+        for pod in pods[:3]:
+            self.world.kubelets.finish(pod)
+        until("one GPU is in use", lambda: self.status(self.grant)["grant"]["gpus"] == 1, every=2)
+        self.passes(self.named("Job", "next", size=3))
+        self.refused(lambda: self.agent.create(self.named("Job", "last")), "would have 5 GPUs")
+        self.revoke(size=4)
+
     def stuck_rollout(self):
         self.begin(gpus=4)
         server = self.passes(self.named("Deployment", "server", gpus=3))

@@ -61,7 +61,7 @@ class Observer:
         return sum(not life.gone for life in self.of(namespace, role))
 
     def running(self, namespace, role="work"):
-        return sum(bool(life.bound) and not life.deleted for life in self.of(namespace, role))
+        return sum(bool(life.bound) and not (life.deleted or life.gone) for life in self.of(namespace, role))
 
     def cost(self, namespace):
         return cost_of(life for life in self.of(namespace) if life.bound)

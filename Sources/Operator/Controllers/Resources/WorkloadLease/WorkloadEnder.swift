@@ -75,8 +75,9 @@ struct WorkloadEnder: Sendable {
             }
         }
         let isOver: Bool = lease.term(within: term).map { $0.until <= context.now() } ?? false
-        // Without any write, an operator's workload can finish, and another one can lose its autoscaler.
-        let mayHaveChanged: Bool = lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind)
+        // Without any write, a workload can finish or lose its autoscaler, and a Job can have fewer completions left than pods.
+        let mayHaveChanged: Bool =
+            lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind) || live[path: "status", "succeeded"] != nil
         if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
             do {
                 let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(

@@ -19,12 +19,16 @@ struct WorkloadLeaseReconciler: Reconciler {
         var costs: LeaseCosts?
         /// When all workloads with a running lease were read, and when those that are kept stopped.
         var readAt: (running: Timestamp?, stopped: Timestamp?)
+        /// When the pods of a grant's Jobs last changed, by the names of those whose status may not show that yet.
+        var changedJobs: [String: Timestamp]
     }
 
     /// How often the cache is asked whether the pods of a workload have changed, which is a reason to read it.
     private static let watchingInterval: Duration = .seconds(10)
     /// The cache shows neither annotations nor pods without GPUs, so every workload is also read this often.
     private static let readingInterval: Duration = .seconds(60)
+    /// How long the status of a Job can lag behind its finished pods, whose room only that status frees.
+    private static let statusLag: Duration = .seconds(15)
     private static let stoppingInterval: Duration = .seconds(3)
     /// Workloads that are ended at the same time, so that a slow webhook of one does not delay all.
     private static let width: Int = 8
@@ -180,8 +184,14 @@ struct WorkloadLeaseReconciler: Reconciler {
         let costs: LeaseCosts? = costs(in: namespace)
         let readsRunning: Bool = last?.readAt.running.map { now - $0 >= Self.readingInterval } ?? true
         let readsStopped: Bool = last?.readAt.stopped.map { now - $0 >= Self.readingInterval * 10 } ?? true
+        var changedJobs: [String: Timestamp] = last?.changedJobs.filter { now - $0.value < Self.statusLag } ?? [:]
         try await follow(in: namespace, grants: grants, costs: costs) { lease in
-            if lease.isChangingQueue || costs?.differs(from: last?.costs, for: lease) == true { return true }
+            let hasChanged: Bool = costs?.differs(from: last?.costs, for: lease) == true
+            if lease.kind == .job, lease.grant != nil, lease.endedAt == nil, lease.size?.pods ?? 0 > 1 {
+                if hasChanged { changedJobs[lease.name] = now }
+                if changedJobs[lease.name] != nil { return true }
+            }
+            if lease.isChangingQueue || hasChanged { return true }
             if let endedAt = lease.endedAt {
                 return costs?.hasPods(of: lease) == true || readsStopped
                     || (readsRunning && now - endedAt < .seconds(3_600))
@@ -189,7 +199,9 @@ struct WorkloadLeaseReconciler: Reconciler {
             return readsRunning || lease.from == nil || lease.pendingUntil != nil || isDue(lease, grants, at: now)
         }
         let pass = Pass(
-            costs: costs, readAt: (readsRunning ? now : last?.readAt.running, readsStopped ? now : last?.readAt.stopped)
+            costs: costs,
+            readAt: (readsRunning ? now : last?.readAt.running, readsStopped ? now : last?.readAt.stopped),
+            changedJobs: changedJobs
         )
         memory.passes.withLock { $0[namespace] = pass }
         return costs
