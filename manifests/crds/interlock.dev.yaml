@@ -2285,10 +2285,10 @@ spec:
                           description: Digest of the previously admitted spec. Empty if there is none.
                           type: string
                         after:
-                          description: Digest of the target's new spec. Empty for Delete.
+                          description: Digest of the target's new spec. For Delete, that of its re-creation, if any.
                           type: string
                         spec:
-                          description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets.
+                          description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         over:
@@ -2436,10 +2436,10 @@ spec:
                       description: Digest of the previously admitted spec. Empty if there is none.
                       type: string
                     after:
-                      description: Digest of the target's new spec. Empty for Delete.
+                      description: Digest of the target's new spec. For Delete, that of its re-creation, if any.
                       type: string
                     spec:
-                      description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets.
+                      description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     over:

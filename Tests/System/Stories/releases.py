@@ -4,7 +4,7 @@ import json
 import re
 import threading
 
-from api import Refusal, documents, make, require, run, timestamp, until
+from api import Refusal, documents, make, require, run, until
 from team import Team, patiently
 
 
@@ -131,6 +131,32 @@ class ChartStory(ReleaseStory):
         for task in self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]:
             require("web:leader" in self.interlock("why", task["metadata"]["name"]), "the request omits the hook")
             until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
+
+    def twice_run_hook(self):
+        """An approval covers both runs of a hook, but not those of the next upgrade."""
+        self.hook["metadata"]["annotations"] = {
+            "helm.sh/hook": "pre-install,pre-upgrade,post-install,post-upgrade",
+            "helm.sh/hook-delete-policy": "before-hook-creation,hook-succeeded",
+        }
+        self.save(self.web, self.hook)
+        for command in "install", "upgrade":
+            self.expect("STATUS: deployed", command, "web", self.chart)
+        self.expect_warning("as a hook that can run twice")
+
+    def dropped_objects(self):
+        """The rollback creates them again, without what Kubernetes and a restart had added."""
+        worker, job = self.workload("Deployment", "worker", 1, 0), self.workload("Job", "migration", 1, 0)
+        worker["spec"]["template"]["metadata"]["annotations"] = {"checksum/config": "abc"}
+        for item in worker, job:
+            item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        self.save(self.web, worker, job)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        run("kubectl", "rollout", "restart", "deployment/worker", "-n", self.name)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        (self.chart / "templates/2.yaml").unlink()
+        self.save(self.web, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        until("the worker is back", lambda: self.status(worker).get("readyReplicas"))
 
     def returned_gpus(self):
         """The automatic rollback adds replicas while their predecessors are still terminating."""
@@ -259,8 +285,7 @@ class ChartStory(ReleaseStory):
                 if is_over.wait(0.5):
                     return
             pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("warm"))
-            state = {"running": None, "terminated": {"exitCode": 0, "finishedAt": timestamp()}}
-            self.world.kubelets.report(pod, "Succeeded", False, state)
+            self.world.kubelets.finish(pod)
 
         threading.Thread(target=finish, daemon=True).start()
         try:

@@ -132,10 +132,10 @@ public struct AdmittedTarget: SchemaObject {
         .optional("uid", \.uid, "UID of the target. Empty if the change creates it."),
         .optional(
             "before", \.before, "Digest of the previously admitted spec. Empty if there is none."),
-        .optional("after", \.after, "Digest of the target's new spec. Empty for Delete."),
+        .optional("after", \.after, "Digest of the target's new spec. For Delete, that of its re-creation, if any."),
         .optional(
             "spec", \.spec,
-            "New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets."
+            "New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes."
         ),
         .optional(
             "over", \.over, "For a lease: size that the pool had without the lease when Interlock admitted it."),

@@ -23,6 +23,37 @@ struct ObjectWriteTests {
         }
     }
 
+    @Test("a deletion is taken back by its manifest, and not by more replicas or another volume")
+    func recreation() {
+        func reverses(_ stored: JSONValue, by new: JSONValue) -> Bool {
+            let deletion = ObjectWrite(deleting: stored)
+            let requested = deletion.requested(named: "write")
+            return ObjectWrite(from: nil, to: new).reverses(requested, admitted: deletion.admitted(as: requested))
+        }
+        func web(_ replicas: Int, container: JSONValue = [:], annotations: JSONValue = .null) -> JSONValue {
+            let metadata: JSONValue = ["labels": ["app": "web"], "annotations": annotations]
+            return World.web(replicas: replicas, container: container, ["spec": ["template": ["metadata": metadata]]])
+        }
+        let restarted = web(3, annotations: ["kubectl.kubernetes.io/restartedAt": "noon"])
+        #expect(reverses(restarted, by: web(3)) && reverses(restarted, by: web(2)))
+        #expect(!reverses(restarted, by: web(4)))
+        #expect(!reverses(restarted, by: web(3, container: ["command": ["sh"]])))
+
+        let claim = World.object("PersistentVolumeClaim", ["spec": ["storageClassName": "fast"]])
+        let bound = claim.merging(patch: [
+            "metadata": ["annotations": ["pv.kubernetes.io/bind-completed": "yes"]], "spec": ["volumeName": "mine"],
+        ])
+        #expect(reverses(bound, by: claim))
+        #expect(!reverses(bound, by: claim.merging(patch: ["spec": ["volumeName": "theirs"]])))
+
+        let service = World.object("Service", ["spec": ["type": "LoadBalancer"]])
+        let served = service.merging(patch: [
+            "metadata": ["finalizers": ["service.kubernetes.io/load-balancer-cleanup"]],
+            "spec": ["clusterIP": "10.96.0.7"],
+        ])
+        #expect(reverses(served, by: service))
+    }
+
     @Test("a patch cannot copy a value that its requester may not read")
     func copying() throws {
         var requested = World.restart().requested(named: "write")

@@ -65,6 +65,36 @@ package enum WrittenContent {
         return of(object, kind: kind)
     }
 
+    /// The content of a deleted object that its manifest creates again: without what the cluster has added since its creation.
+    static func recreation(ofStored stored: JSONValue, kind: TargetKind) -> JSONValue {
+        var content: JSONValue = kind == .secret ? stored : of(new: stored, kind: kind)
+        // These stay in a new object, where they would choose a node or a volume.
+        if kind == .pod { content["spec"]?["nodeName"] = nil }
+        if kind.name == "PersistentVolumeClaim" {
+            content["spec"]?["volumeName"] = nil
+            for (key, _) in content[path: "metadata", "annotations"]?.objectValue ?? [:]
+            where ["pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/storage-provisioner"]
+                .contains(where: key.hasPrefix)
+            {
+                content["metadata"]?["annotations"]?[key] = nil
+            }
+        }
+        return recreation(of: content)
+    }
+
+    /// The content of a new object, for a comparison with that of a deleted one. It has no replicas.
+    static func recreation(of new: JSONValue) -> JSONValue {
+        var content: JSONValue = setting(restartTime: nil, in: new)
+        if content[path: "spec", "template", "metadata", "annotations"] == [:] {
+            content["spec"]?["template"]?["metadata"]?["annotations"] = nil
+        }
+        content["spec"]?["replicas"] = nil
+        let finalizers: [JSONValue] = content[path: "metadata", "finalizers"]?.arrayValue ?? []
+        content["metadata"]?["finalizers"] = .array(
+            finalizers.filter { $0 != "service.kubernetes.io/load-balancer-cleanup" })
+        return content
+    }
+
     /// The spec of a new object, without the values that would differ in each dry run.
     package static func withoutInventedValues(_ spec: JSONValue, of kind: TargetKind) -> JSONValue {
         if kind == .pod { return withPlainTokenVolume(spec) }

@@ -218,6 +218,14 @@ extension TargetChange {
     /// A request can create a hook twice, because an upgrade and its rollback each have their own version of it.
     var createsHook: Bool { direct?.verb == .create && isHelmHook }
 
+    /// Whether it creates a hook that one Helm command runs both before and after its other writes.
+    package var createsHookTwice: Bool {
+        guard createsHook, let events = state.annotations[WrittenContent.hookAnnotation] else { return false }
+        return ["install", "upgrade", "rollback"].contains {
+            events.contains("pre-" + $0) && events.contains("post-" + $0)
+        }
+    }
+
     /// Whether it deletes a workload without its pods.
     var isOrphaning: Bool { direct?.otherFields.contains { $0.path == "/deleteOptions/propagationPolicy" } == true }
 

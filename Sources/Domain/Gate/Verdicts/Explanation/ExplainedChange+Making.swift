@@ -12,7 +12,8 @@ extension ExplainedChange {
         let harms: [String] = decoded.harms.filter { $0.type != .unknown }.map(\.text)
         self.detail = detail + (harms.isEmpty ? "" : "; this \(harms.inWords)")
         if change.createsHook {
-            self.detail += "; as a hook, it replaces any earlier one, and Helm may delete it afterward"
+            let runs: String = change.createsHookTwice ? " that can run twice" : ""
+            self.detail += "; as a hook\(runs), it replaces any earlier one, and Helm may delete it afterward"
         }
         if let lease = change.state.lease, change.through == nil, !change.state.isGranted {
             let time: String = lease.start == .continued ? "when its lease ends" : "after \(lease.length)"

@@ -108,6 +108,10 @@ extension ObjectWrite {
             requested.sealed == nil ? $0 : WithheldUID.digest(of: $0)
         }
         (admitted.before, admitted.after) = marks
+        if verb == .delete, let before {
+            admitted.after = ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: target.kind))
+            admitted.spec = before[path: "spec", "replicas"].map { ["replicas": $0] }
+        }
         return admitted
     }
 
@@ -149,7 +153,7 @@ extension ObjectWrite {
         let scales = write.verb == .create || write.patch.contains { $0["path"] == "/spec/replicas" }
         if mark(of: content, withReplicas: scales) == admitted.before { return .unchanged }
         let result = mark(of: WrittenContent.setting(restartTime: nil, in: content), withReplicas: scales)
-        return result == admitted.after ? .written : .changed
+        return write.verb != .delete && result == admitted.after ? .written : .changed
     }
 }
 
@@ -173,7 +177,10 @@ extension ObjectWrite {
         switch (write.verb, verb) {
         case (.create, .delete):
             return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
-        case (.delete, .create): return isEarlier
+        case (.delete, .create):
+            // A manifest can have fewer replicas than an autoscaler or a person had set.
+            return ContentDigest.sha256(WrittenContent.recreation(of: result)) == admitted.after
+                && result[path: "spec", "replicas"].podCount ?? 0 <= max(1, admitted.spec?["replicas"].podCount ?? 0)
         case (.update, .update):
             // A rollback cannot remove the keys that came from `stringData`.
             if isRewritten, marks.after == admitted.after { return true }

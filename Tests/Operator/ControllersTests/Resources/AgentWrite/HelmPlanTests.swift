@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import InterlockTestKit
 import JSON
@@ -46,6 +47,19 @@ struct HelmPlanTests {
             #expect(try await Self.send("CREATE", ["object": record], on: stage).refusal == nil)
             #expect(try await stage.create(Self.settings, .configMap).refusal == nil)
         }
+    }
+
+    @Test("a hook with a generated name is planned, and its deletion finds that plan")
+    func generatedHook() throws {
+        let hook: JSONValue = [
+            "apiVersion": "batch/v1", "kind": "Job",
+            "metadata": ["generateName": "migrate-", "annotations": ["helm.sh/hook": "pre-upgrade"]],
+        ]
+        let steps = try HelmStep.all(from: [], to: [], failed: nil, hooks: [HelmDocument(text: hook.text())])
+        let created = hook.merging(patch: ["metadata": ["name": "migrate-x7k2p"]])
+        let target = ObjectWrite(from: nil, to: created).target
+        #expect(steps.map { ChangeTarget(ofManifest: $0.manifest) } == [target])
+        #expect(ChangeTarget(ofManifest: created).planned(for: created) == target)
     }
 
     @Test(

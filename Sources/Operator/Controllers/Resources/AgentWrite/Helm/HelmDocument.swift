@@ -1,3 +1,5 @@
+import Gate
+import InterlockAPI
 import JSON
 import YAML
 
@@ -62,6 +64,11 @@ struct HelmParser {
                 }
             } catch { throw HelmGap.unreadable }
         }
-        return objects.filter { $0[path: "metadata", "name"]?.stringValue != nil }
+        return objects.compactMap { object in
+            guard object[path: "metadata", "name"]?.stringValue == nil else { return object }
+            let name: String = ChangeTarget(ofManifest: object).planned(for: object).name
+            return object.isHelmHook && !name.isEmpty
+                ? object.merging(patch: ["metadata": ["name": .string(name)]]) : nil
+        }
     }
 }

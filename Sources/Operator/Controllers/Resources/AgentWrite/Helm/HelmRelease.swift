@@ -108,6 +108,17 @@ extension ChangeTarget {
             name: manifest[path: "metadata", "name"]?.stringValue ?? "")
     }
 
+    /// With the placeholder that a plan has for a generated name.
+    func planned(for object: JSONValue?) -> ChangeTarget {
+        var target: ChangeTarget = self
+        if let prefix = object?[path: "metadata", "generateName"]?.stringValue,
+            name.isEmpty || name.count == prefix.count + 5
+        {
+            target.name = prefix + ObjectWrite.generatedSuffix
+        }
+        return target
+    }
+
     /// Whatever their API versions.
     func isSameObject(as other: ChangeTarget) -> Bool { kind == other.kind && name == other.name }
 }

@@ -41,8 +41,8 @@ extension WriteJudge {
         return lost
     }
 
-    /// The approved Helm command that includes a write without having it as a step: the deletion of one of its hooks, or the return
-    /// of one of its objects after it has failed.
+    /// The approved Helm command that includes a write without having it as a step: the deletion or the second run of one of its
+    /// hooks, or the return of one of its objects after it has failed.
     ///
     /// - Parameter changes: with that of `part` among them.
     func approvedCommand(including part: ObjectWrite, of write: AgentWrite, changes: [TargetChange]) -> AgentTask? {
@@ -50,7 +50,10 @@ extension WriteJudge {
         let objectives: [String] = context.helmCommands.failed(by: write.review.user, in: write.namespace, at: now)
             .flatMap { name in [HelmRelease.Command.install, .upgrade].map { $0.objective(for: name) } }
         let deletesHook: Bool = part.verb == .delete && part.after == nil && part.stored?.isHelmHook == true
-        guard deletesHook || !objectives.isEmpty,
+        // A release record begins another command, which needs its own approval.
+        let mayRunAgain: Bool = !write.review.isOfHelmHistory && changes.first?.createsHookTwice == true
+        let target: ChangeTarget = deletesHook ? part.target.planned(for: part.stored) : part.target
+        guard deletesHook || mayRunAgain || !objectives.isEmpty,
             let change = changes.first(where: {
                 $0.through == nil && $0.kind == part.target.kind && $0.target == part.target.name
             }),
@@ -61,17 +64,20 @@ extension WriteJudge {
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase),
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: part.target) }),
+                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: target) }),
                 let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
                 let start = task.status.steps.first(where: { $0.name == requested.name })?.startedAt
                     ?? task.status.admission?.at,
                 now - start < WriteMachine.timeout.duration
             else { return false }
             if requested.createsHook, deletesHook { return true }
-            let repeatsHook: Bool =
-                requested.createsHook && task.status.plan?.changes.contains(where: part.isPlanned) == true
+            let hook: PlannedChange? =
+                requested.createsHook ? task.status.plan?.changes.first(where: part.isPlanned) : nil
+            if mayRunAgain, task.status.steps.contains(where: { $0.name == hook?.name && $0.attempts > 0 }) {
+                return true
+            }
             return objectives.contains(task.spec.objective)
-                && (repeatsHook
+                && (hook != nil
                     || part.reverses(requested, admitted: admitted, isAutoscaled: change.mostReplicas != nil))
         }
     }
