@@ -59,7 +59,7 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     **{name: Plot("chart", name) for name in ("slow-rollback", "wide-range", "late-hook", "hanging-hook")},
     **{name: Plot("chart", name) for name in ("enabled-autoscaler", "disabled-autoscaler", "early-hook")},
-    **{name: Plot("chart", name) for name in ("twice-run-hook", "dropped-objects")},
+    **{name: Plot("chart", name) for name in ("twice-run-hook", "dropped-objects", "cleanup-hooks")},
     "together": Plot("together", ""),
     "rights": Plot("rights", ""),
     "theft": Plot("theft", ""),

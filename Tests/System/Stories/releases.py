@@ -144,19 +144,34 @@ class ChartStory(ReleaseStory):
         self.expect_warning("as a hook that can run twice")
 
     def dropped_objects(self):
-        """The rollback creates them again, without what Kubernetes and a restart had added."""
+        """The rollback creates them again. The request shows the one that a person has changed since its install."""
         worker, job = self.workload("Deployment", "worker", 1, 0), self.workload("Job", "migration", 1, 0)
+        drifted = self.workload("Deployment", "drifted", 3)
         worker["spec"]["template"]["metadata"]["annotations"] = {"checksum/config": "abc"}
-        for item in worker, job:
+        for item in worker, job, drifted:
             item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
-        self.save(self.web, worker, job)
-        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.save(self.web, worker, job, drifted)
+        self.install_under_limit(6)
+        self.person.patch(drifted, {"metadata": {"annotations": {"note": "old"}}, "spec": {"replicas": 2}})
         run("kubectl", "rollout", "restart", "deployment/worker", "-n", self.name)
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
-        (self.chart / "templates/2.yaml").unlink()
+        for number in 2, 3:
+            (self.chart / f"templates/{number}.yaml").unlink()
         self.save(self.web, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
-        until("the worker is back", lambda: self.status(worker).get("readyReplicas"))
+        until("both are back", lambda: [self.status(item).get("readyReplicas") for item in (worker, drifted)] == [1, 3])
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+        created = [write["target"]["name"] for write in task["spec"]["writes"] if write["verb"] == "Create"]
+        require(created == ["hook", "drifted"], f"the request creates {created}")
+
+    def cleanup_hooks(self):
+        """The uninstall after a failed install runs hooks that the install has not."""
+        account = make("ServiceAccount", "cleanup", self.name, {"annotations": {"helm.sh/hook": "pre-delete"}})
+        self.role["metadata"]["annotations"] = {"helm.sh/hook": "post-delete"}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, self.hook, account, self.role)
+        self.expect("has been uninstalled", "install", "web", self.chart, "--atomic", "--timeout", "10s")
 
     def returned_gpus(self):
         """The automatic rollback adds replicas while their predecessors are still terminating."""
@@ -301,7 +316,7 @@ class ChartStory(ReleaseStory):
         self.save(self.web, hook)
         self.install_under_limit(4)
         self.save(self.web, hook, self.hook)
-        self.expect_warning("its rollback is denied if its hooks find no room")
+        self.expect_warning("its rollback is denied if its new pods find no room")
         self.expect("exceed the limit of 4", "upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
         require("pending-rollback" not in self.helm("history", "web"), "the release is left pending")
 

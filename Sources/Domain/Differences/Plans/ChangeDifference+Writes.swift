@@ -11,9 +11,10 @@ extension ChangeDifference {
         let stored = sources.task?["writes"]?.arrayValue?.first { $0["name"] == .string(planned.name) }.flatMap {
             try? RequestedWrite(json: $0)
         }
-        let opened = stored?.opened(
-            with: stored?.createsHook == true ? sources.keyHolder : sources.object ?? sources.keyHolder)
-        if let opened, let write = try? ObjectWrite(opened, on: opened.createsHook ? nil : sources.object),
+        // Helm deletes the present object before such a creation.
+        let object: JSONValue? = stored?.createsHook == true || stored?.isOnlyInRollback == true ? nil : sources.object
+        let opened = stored?.opened(with: object ?? sources.keyHolder)
+        if let opened, let write = try? ObjectWrite(opened, on: object),
             write.isPlanned(as: planned)
         {
             self.init(

@@ -26,9 +26,7 @@ struct ObjectWriteTests {
     @Test("a deletion is taken back by its manifest, and not by more replicas or another volume")
     func recreation() {
         func reverses(_ stored: JSONValue, by new: JSONValue) -> Bool {
-            let deletion = ObjectWrite(deleting: stored)
-            let requested = deletion.requested(named: "write")
-            return ObjectWrite(from: nil, to: new).reverses(requested, admitted: deletion.admitted(as: requested))
+            ObjectWrite(from: nil, to: new).reverses(ObjectWrite(deleting: stored))
         }
         func web(_ replicas: Int, container: JSONValue = [:], annotations: JSONValue = .null) -> JSONValue {
             let metadata: JSONValue = ["labels": ["app": "web"], "annotations": annotations]

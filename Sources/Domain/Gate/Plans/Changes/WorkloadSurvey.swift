@@ -32,6 +32,7 @@ struct WorkloadSurvey: Sendable {
         }
         let targets: [WorkloadID?] = zip(groups, counted).map { places, counted in
             let change = request.changes[places[0]]
+            if request.defers(change) { return nil }
             return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
         }
         let trees = context.allOwnerTrees
@@ -77,6 +78,7 @@ struct WorkloadSurvey: Sendable {
                 let other = request.changes[places[0]]
                 return other.kind == change.kind && other.target == change.target && other.operation != .run
                     && change.operation != .run && !(other.createsHook && change.createsHook)
+                    && request.defers(other) == request.defers(change)
             }
             guard let same else {
                 groups.append([place])

@@ -14,7 +14,7 @@ extension [WorkloadLease] {
     /// - Parameter names: of the objects that the request creates, by their changes.
     mutating func admit(_ input: GateInput, names: [String: String]) {
         let (request, now) = (input.request, input.context.now.withoutFraction)
-        for decoded in input.changes {
+        for decoded in input.changes where !request.defers(decoded.change) {
             let change: TargetChange = decoded.change
             guard change.through == nil else {
                 if let place = firstIndex(where: { $0.grant != nil && $0.isAbout(change, in: request.namespace) }) {

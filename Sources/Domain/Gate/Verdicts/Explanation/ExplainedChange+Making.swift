@@ -11,6 +11,7 @@ extension ExplainedChange {
         action = "\(verb) \(change.kind.noun) \(change.shownTarget)"
         let harms: [String] = decoded.harms.filter { $0.type != .unknown }.map(\.text)
         self.detail = detail + (harms.isEmpty ? "" : "; this \(harms.inWords)")
+        if change.isOnlyInRollback { self.detail += "; this happens only in a rollback" }
         if change.createsHook {
             let runs: String = change.createsHookTwice ? " that can run twice" : ""
             self.detail += "; as a hook\(runs), it replaces any earlier one, and Helm may delete it afterward"

@@ -38,10 +38,10 @@ extension GateInput {
             else { return nil }
             return "up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
         }
-        let hooks: String? = excess { request.defers($0.change) ? $0.most.after.gpusOutside : 0 }
+        let creations: String? = excess { request.defers($0.change) ? $0.most.after.gpusOutside : 0 }
         return [
             excess(with: \.rollbackSurgeGPUs).map { "during its rollback, \($0)" },
-            hooks.map { "its rollback is denied if its hooks find no room, and with them \($0)" },
+            creations.map { "its rollback is denied if its new pods find no room, and with them \($0)" },
         ].compactMap(\.self)
     }
 

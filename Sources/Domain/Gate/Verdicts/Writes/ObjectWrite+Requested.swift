@@ -163,6 +163,12 @@ extension RequestedWrite {
 }
 
 extension ObjectWrite {
+    /// Whether the approval of another write would include this one as its way back.
+    package func reverses(_ other: ObjectWrite) -> Bool {
+        let requested: RequestedWrite = other.requested(named: "write")
+        return reverses(requested, admitted: other.admitted(as: requested))
+    }
+
     /// Whether it takes an admitted write back: its target is as that write left it, and becomes what it was before.
     ///
     /// - Parameter isAutoscaled: whether an autoscaler may have changed the replicas since that write.

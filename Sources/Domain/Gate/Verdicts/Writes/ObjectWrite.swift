@@ -72,18 +72,10 @@ package struct ObjectWrite: Sendable, Hashable {
     /// An object with a generated name gets another one each time, so its plan has a placeholder.
     private static func target(of object: JSONValue) -> ChangeTarget {
         var name = object[path: "metadata", "name"]?.stringValue ?? ""
-        if object[path: "metadata", "resourceVersion"] == nil,
-            let prefix = object[path: "metadata", "generateName"]?.stringValue?.prefix(longestPrefix),
-            name.isEmpty || name.hasPrefix(prefix)
-        {
-            name = prefix + generatedSuffix
-        }
+        if object[path: "metadata", "resourceVersion"] == nil { name = object.generatedName ?? name }
         return ChangeTarget(
             apiVersion: object["apiVersion"]?.stringValue ?? "v1", kind: object["kind"]?.stringValue ?? "", name: name)
     }
-
-    /// The API server cuts a longer `generateName`.
-    private static let longestPrefix: Int = 58
 
     /// The API server never generates this suffix, because its random suffixes contain no vowels.
     package static let generatedSuffix: String = "generated"
@@ -162,5 +154,16 @@ package struct ObjectWrite: Sendable, Hashable {
             return false
         }
         return FieldSummary.digest(of: change, as: planned) == planned.digest
+    }
+}
+
+extension JSONValue {
+    /// For a whole object whose name comes from `generateName`: the placeholder that a plan has instead.
+    package var generatedName: String? {
+        // The API server cuts a longer `generateName`.
+        guard let prefix = self[path: "metadata", "generateName"]?.stringValue?.prefix(58),
+            self[path: "metadata", "name"]?.stringValue.map({ $0.isEmpty || $0.hasPrefix(prefix) }) ?? true
+        else { return nil }
+        return prefix + ObjectWrite.generatedSuffix
     }
 }

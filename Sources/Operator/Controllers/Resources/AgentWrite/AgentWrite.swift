@@ -20,8 +20,8 @@ struct AgentWrite: Sendable {
     private(set) var task: AgentTask
     /// The writes of that task: this one, or those that a release record announces.
     private(set) var parts: [ObjectWrite]
-    /// For the record of an upgrade: the creations of the hooks that only its rollback runs.
-    var rollbackHooks: [ObjectWrite] = []
+    /// For the record of an install or upgrade: the creations that only its rollback makes.
+    var rollback: [ObjectWrite] = []
     /// With the change as the review shows it.
     var request: ChangeRequest
     /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.
@@ -43,13 +43,13 @@ struct AgentWrite: Sendable {
 
     /// This write as the request for the writes that it announces.
     func standing(
-        for writes: [ObjectWrite], rollbackHooks: [ObjectWrite], titled title: String, in cluster: ClusterCache
+        for writes: [ObjectWrite], rollback: [ObjectWrite], titled title: String, in cluster: ClusterCache
     ) -> AgentWrite {
         var whole = self
-        whole.parts = writes + rollbackHooks
+        whole.parts = writes + rollback
         whole.task = Self.task(for: whole.parts, titled: title, of: review, agent: task.spec.agent, in: namespace)
         for index in writes.count..<whole.parts.count {
-            whole.task.spec.writes[index].name = "\(HelmRollback.hookPrefix)\(index + 1)"
+            whole.task.spec.writes[index].name = "\(HelmRollback.writePrefix)\(index + 1)"
         }
         whole.request = cluster.planner(in: namespace).request(
             for: .write(uid: review.uid, as: whole.task),
@@ -146,9 +146,9 @@ struct AgentWrite: Sendable {
     /// The name of the task's write that this one is; nil if the task has no such plan.
     func step(in task: AgentTask) -> String? {
         guard isRequester(of: task), task.status.observedGeneration == task.metadata.generation else { return nil }
-        // A task reserves nothing for the hooks of a rollback, and an agent can give any write such a name.
+        // A task reserves nothing for the writes of a rollback, and an agent can give any write such a name.
         return task.status.plan?.changes.first {
-            !$0.name.hasPrefix(HelmRollback.hookPrefix) && write.isPlanned(as: $0)
+            !$0.name.hasPrefix(HelmRollback.writePrefix) && write.isPlanned(as: $0)
         }?.name
     }
 }

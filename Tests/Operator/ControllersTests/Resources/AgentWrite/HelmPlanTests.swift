@@ -49,17 +49,17 @@ struct HelmPlanTests {
         }
     }
 
-    @Test("a hook with a generated name is planned, and its deletion finds that plan")
+    @Test("hooks with the same generateName are each planned, under the name that their creation will have")
     func generatedHook() throws {
         let hook: JSONValue = [
             "apiVersion": "batch/v1", "kind": "Job",
             "metadata": ["generateName": "migrate-", "annotations": ["helm.sh/hook": "pre-upgrade"]],
         ]
-        let steps = try HelmStep.all(from: [], to: [], failed: nil, hooks: [HelmDocument(text: hook.text())])
+        let hooks = [hook, hook.merging(patch: ["spec": ["parallelism": 2]])].map { HelmDocument(text: $0.text()) }
+        let steps = try HelmStep.all(from: [], to: [], failed: nil, hooks: hooks)
         let created = hook.merging(patch: ["metadata": ["name": "migrate-x7k2p"]])
         let target = ObjectWrite(from: nil, to: created).target
-        #expect(steps.map { ChangeTarget(ofManifest: $0.manifest) } == [target])
-        #expect(ChangeTarget(ofManifest: created).planned(for: created) == target)
+        #expect(steps.map { ChangeTarget(ofManifest: $0.manifest) } == [target, target])
     }
 
     @Test(

@@ -59,8 +59,8 @@ struct TargetAccess: Sendable {
         }
         let key = ObjectKey(namespace: kind.isNamespaced ? task.namespace : "", name: name ?? target.name)
         let live: JSONValue? = try await context.client.get(ResourceReference(kind: kind, key: key))
-        // Before the attempt, which has the name, such an object is the hook of an earlier revision.
-        return name == nil && live?.isHelmHook == true && write.createsHook ? nil : live
+        // Before the attempt, which has the name, such an object is an earlier one that Helm deletes first.
+        return name == nil && (write.isOnlyInRollback || (live?.isHelmHook == true && write.createsHook)) ? nil : live
     }
 
     var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }

@@ -42,7 +42,7 @@ extension TaskReconciler {
             status.outdate(because: outdated, generation: generation, at: now)
             return Update(status: status, outcome: .done)
         }
-        status.steps = WriteMachine.skippingRollbackHooks(status.steps)
+        status.steps = WriteMachine.skippingRollback(status.steps)
         let open = status.steps.filter { $0.phase == .pending || $0.phase == .waiting }
         if !open.isEmpty, let start = task.spec.queuedJobStart,
             let objection = try await objection(toStart: start, of: task, status, now: now)

@@ -10,11 +10,11 @@ enum WriteMachine {
     /// How long after the admission the requester can make its writes. Their cost is reserved for that long.
     static let timeout: DurationString = .hours(1)
 
-    /// The steps, where no hook of a rollback is awaited any longer if the other writes are over.
-    static func skippingRollbackHooks(_ steps: [StepStatus]) -> [StepStatus] {
+    /// The steps, where no write of a rollback is awaited any longer if the other writes are over.
+    static func skippingRollback(_ steps: [StepStatus]) -> [StepStatus] {
         guard steps.contains(where: { $0.phase == .done }),
             steps.allSatisfy({
-                $0.phase != .waiting && ($0.phase != .pending || $0.name.hasPrefix(HelmRollback.hookPrefix))
+                $0.phase != .waiting && ($0.phase != .pending || $0.name.hasPrefix(HelmRollback.writePrefix))
             }
             )
         else { return steps }

@@ -1,5 +1,4 @@
 import Gate
-import InterlockAPI
 import JSON
 import YAML
 
@@ -66,9 +65,8 @@ struct HelmParser {
         }
         return objects.compactMap { object in
             guard object[path: "metadata", "name"]?.stringValue == nil else { return object }
-            let name: String = ChangeTarget(ofManifest: object).planned(for: object).name
-            return object.isHelmHook && !name.isEmpty
-                ? object.merging(patch: ["metadata": ["name": .string(name)]]) : nil
+            guard object.isHelmHook, let name = object.generatedName else { return nil }
+            return object.merging(patch: ["metadata": ["name": .string(name)]])
         }
     }
 }

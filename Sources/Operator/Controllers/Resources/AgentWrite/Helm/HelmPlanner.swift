@@ -15,8 +15,8 @@ struct HelmPlanner: Sendable {
     struct Prediction: Sendable {
         /// Those that change something.
         let writes: [ObjectWrite]
-        /// The creations of the hooks of an upgrade's rollback, unless the upgrade itself has the same ones.
-        let rollbackHooks: [ObjectWrite]
+        /// What its rollback creates and the writes do not show: other hooks, and deleted objects that had drifted from their manifests.
+        let rollback: [ObjectWrite]
     }
 
     /// Helm keeps ten revisions by default.
@@ -43,10 +43,11 @@ struct HelmPlanner: Sendable {
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
             hooks: release.hookDocuments(of: command))
         var parser = HelmParser()
-        let earlier: [JSONValue] = command == .upgrade ? try parser.objects(in: rollbackHooks) : []
+        let earlier: [JSONValue] = try parser.objects(in: rollbackHooks)
         var seen: Set<ChangeTarget> = []
         let others: [JSONValue] = earlier.prefix(RequestedWrite.maximumInTask).filter { hook in
-            !steps.contains { $0.manifest == hook } && seen.insert(ChangeTarget(ofManifest: hook)).inserted
+            !steps.contains { $0.manifest == hook }
+                && (hook.generatedName != nil || seen.insert(ChangeTarget(ofManifest: hook)).inserted)
         }
         var planner: HelmPlanner = self
         planner.isServerSide = release.isServerSide
@@ -57,23 +58,31 @@ struct HelmPlanner: Sendable {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
-        let hooks: [ObjectWrite] = try await others.mapConcurrently(planner.creation(ofRollbackHook:)).compactMap(
-            \.self
-        )
-        .filter { hook in !writes.contains { $0.target == hook.target && $0.marks == hook.marks } }
-        return Prediction(writes: writes, rollbackHooks: hooks)
+        let deleted: [JSONValue] = steps.compactMap { step in
+            guard command == .upgrade, case .delete(let manifest) = step,
+                writes.contains(where: { $0.target.isSameObject(as: ChangeTarget(ofManifest: manifest)) })
+            else { return nil }
+            return manifest
+        }
+        let creations: [ObjectWrite?] = try await (others + deleted).mapConcurrently(planner.creation(inRollback:))
+        let unseen: [ObjectWrite] = creations.compactMap(\.self).filter { creation in
+            !writes.contains { $0.target == creation.target && ($0.marks == creation.marks || creation.reverses($0)) }
+        }
+        return Prediction(writes: writes, rollback: unseen)
     }
 
     private static func kindName(of manifest: JSONValue) -> [String] {
         [manifest["apiVersion"]?.stringValue ?? "v1", manifest["kind"]?.stringValue ?? ""]
     }
 
-    /// The manifest with which Helm compares the new one, and that of the last attempt if it has failed.
+    /// The manifest with which Helm compares the new one, that of the last attempt if it has failed, and the hooks that
+    /// run if this command fails.
     private func manifests(before command: HelmRelease.Command, of release: HelmRelease) async throws -> (
         compared: [HelmDocument], failed: [HelmDocument]?, rollbackHooks: [HelmDocument]
     ) {
         guard command == .upgrade || command == .rollback else {
-            return (command == .install ? [] : release.documents, nil, [])
+            return command == .install
+                ? ([], nil, release.hookDocuments(for: ["pre-delete", "post-delete"])) : (release.documents, nil, [])
         }
         var latest: [HelmDocument]?
         for revision in (max(1, release.revision - Self.longestSearch)..<release.revision).reversed() {
@@ -86,7 +95,7 @@ struct HelmPlanner: Sendable {
             }
             let deployed = try HelmRelease(secret: secret)
             if command == .rollback, let latest { return (latest, deployed.documents, []) }
-            return (deployed.documents, latest, deployed.hookDocuments(of: .rollback))
+            return (deployed.documents, latest, command == .upgrade ? deployed.hookDocuments(of: .rollback) : [])
         }
         // Nothing was ever deployed, so any object can be missing.
         return (latest ?? [], [], [])
@@ -96,29 +105,30 @@ struct HelmPlanner: Sendable {
         switch step {
         case .apply(let manifest, let earlier): try await write(of: manifest, after: earlier)
         case .delete(let manifest): try await deletion(of: manifest)
-        case .hook(let manifest): try await creation(ofHook: manifest)
+        case .hook(let manifest): try await creation(of: manifest)
         }
     }
 
-    private func creation(ofHook manifest: JSONValue) async throws -> ObjectWrite? {
+    /// For a hook, or another object whose predecessor Helm deletes first.
+    private func creation(of manifest: JSONValue) async throws -> ObjectWrite? {
         guard case .found(let reference, let live) = try await place(of: manifest) else { return nil }
-        guard let live else { return try await write(of: manifest, after: nil) }
-        guard live.isHelmHook else { return nil }
+        if live == nil, manifest.generatedName == nil { return try await write(of: manifest, after: nil) }
+        if manifest.isHelmHook, live?.isHelmHook == false { return nil }
         if ProtectedKinds.isOpenable(ChangeTarget(ofManifest: manifest).kind) {
             return ObjectWrite(from: nil, to: Self.stored(manifest))
         }
-        // Under its own name, the dry run would be an update of the earlier hook.
+        // Under its own name, the dry run would be an update of the earlier object.
         let key = ObjectKey(
             namespace: reference.key.namespace, name: ObjectName.derived(from: reference.key.name, suffix: "dry-run"))
         let result: JSONValue = try await dryRun(
             ResourceReference(kind: reference.kind, key: key),
-            manifest.merging(patch: ["metadata": ["name": .string(key.name)]]))
+            manifest.merging(patch: ["metadata": ["name": .string(key.name)], "status": .null]))
         return ObjectWrite(from: nil, to: result.merging(patch: ["metadata": ["name": .string(reference.key.name)]]))
     }
 
-    /// Nil if the API server rejects it, because the upgrade may be what repairs the hook.
-    private func creation(ofRollbackHook manifest: JSONValue) async throws -> ObjectWrite? {
-        do { return try await creation(ofHook: manifest) } catch let status as Status
+    /// Nil if the API server rejects it, because the upgrade may be what repairs the object.
+    private func creation(inRollback manifest: JSONValue) async throws -> ObjectWrite? {
+        do { return try await creation(of: manifest) } catch let status as Status
             where (400..<429).contains(status.code)
         {
             return nil

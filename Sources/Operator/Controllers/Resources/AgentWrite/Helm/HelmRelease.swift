@@ -83,8 +83,11 @@ struct HelmRelease: Sendable {
 
     /// The hooks that a command has yet to run when it writes its record.
     func hookDocuments(of command: Command) -> [HelmDocument] {
-        let phases: [String] = command == .uninstall ? ["post-delete"] : ["pre-", "post-"].map { $0 + command.word }
-        return hooks.filter { $0.events.contains { phases.contains($0.stringValue ?? "") } }.map {
+        hookDocuments(for: command == .uninstall ? ["post-delete"] : ["pre-", "post-"].map { $0 + command.word })
+    }
+
+    func hookDocuments(for phases: [String]) -> [HelmDocument] {
+        hooks.filter { $0.events.contains { phases.contains($0.stringValue ?? "") } }.map {
             HelmDocument(text: $0.manifest)
         }
     }
@@ -106,17 +109,6 @@ extension ChangeTarget {
         self.init(
             apiVersion: manifest["apiVersion"]?.stringValue ?? "v1", kind: manifest["kind"]?.stringValue ?? "",
             name: manifest[path: "metadata", "name"]?.stringValue ?? "")
-    }
-
-    /// With the placeholder that a plan has for a generated name.
-    func planned(for object: JSONValue?) -> ChangeTarget {
-        var target: ChangeTarget = self
-        if let prefix = object?[path: "metadata", "generateName"]?.stringValue,
-            name.isEmpty || name.count == prefix.count + 5
-        {
-            target.name = prefix + ObjectWrite.generatedSuffix
-        }
-        return target
     }
 
     /// Whatever their API versions.

@@ -55,7 +55,9 @@ enum HelmStep: Sendable {
         changed += old.filter { !kept.contains(name(of: $0)) }.map(delete)
         // A task has only one write for each object.
         var planned = Set((changed + unchanged).map { name(of: $0.manifest) })
-        changed += try parser.objects(in: hooks).filter { planned.insert(name(of: $0)).inserted }.map(hook)
+        changed += try parser.objects(in: hooks).filter {
+            $0.generatedName != nil || planned.insert(name(of: $0)).inserted
+        }.map(hook)
         guard changed.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
         return changed + unchanged.prefix(unchangedWorkloads)
     }

@@ -84,17 +84,17 @@ extension WriteJudge {
         }
         let title: String = command.objective(for: record.release.name)
         var whole: AgentWrite = try await request(for: prediction.writes, titled: title, sentWith: record)
-        whole.rollbackHooks = prediction.rollbackHooks
+        whole.rollback = prediction.rollback
         return whole
     }
 
     private func request(
-        for writes: [ObjectWrite], rollbackHooks: [ObjectWrite] = [], titled title: String, sentWith record: AgentWrite
+        for writes: [ObjectWrite], rollback: [ObjectWrite] = [], titled title: String, sentWith record: AgentWrite
     )
         async throws -> AgentWrite
     {
         var whole: AgentWrite = record.standing(
-            for: writes, rollbackHooks: rollbackHooks, titled: title, in: context.cluster)
+            for: writes, rollback: rollback, titled: title, in: context.cluster)
         let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
             [whole] in
             try await changes(of: $0.0, named: $0.1.name, in: whole)
@@ -129,10 +129,10 @@ extension WriteJudge {
             return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            let extended: AgentWrite? = try await withRollbackHooks(whole, sentWith: record)
+            let extended: AgentWrite? = try await withRollback(whole, sentWith: record)
             if extended == nil {
                 verdict.advice.append(
-                    "The request omits the hooks of its rollback, because a policy or a limit would refuse it with them."
+                    "The request omits what only its rollback creates, because a policy or a limit would refuse that."
                 )
             }
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
@@ -154,14 +154,14 @@ extension WriteJudge {
         return verdict
     }
 
-    /// The request with the hooks of its rollback, which the approval can cover only if it shows them.
+    /// The request with the creations of its rollback, which the approval can cover only if it shows them.
     ///
-    /// They may never run, so they neither cause a request, nor get it denied. Nil if they would.
-    private func withRollbackHooks(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite? {
-        guard !whole.rollbackHooks.isEmpty else { return whole }
-        guard whole.parts.count + whole.rollbackHooks.count <= RequestedWrite.maximumInTask else { return nil }
+    /// They may never happen, so they neither cause a request, nor get it denied. Nil if they would.
+    private func withRollback(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite? {
+        guard !whole.rollback.isEmpty else { return whole }
+        guard whole.parts.count + whole.rollback.count <= RequestedWrite.maximumInTask else { return nil }
         let extended: AgentWrite = try await request(
-            for: whole.parts, rollbackHooks: whole.rollbackHooks, titled: whole.task.spec.objective, sentWith: record)
+            for: whole.parts, rollback: whole.rollback, titled: whole.task.spec.objective, sentWith: record)
         return preview(extended).outcome == .approvalNeeded ? extended : nil
     }
 
@@ -183,7 +183,7 @@ extension WriteJudge {
             whole.isRequester(of: task) && task.status.phase?.isEnd != true
                 && whole.parts.allSatisfy { write in
                     let planned: PlannedChange? = task.status.plan?.changes.first(where: write.isPlanned)
-                    return planned?.name.hasPrefix(HelmRollback.hookPrefix) == false
+                    return planned?.name.hasPrefix(HelmRollback.writePrefix) == false
                         && task.status.steps.contains { $0.name == planned?.name && $0.phase == .pending }
                 }
         }

@@ -52,7 +52,8 @@ extension WriteJudge {
         let deletesHook: Bool = part.verb == .delete && part.after == nil && part.stored?.isHelmHook == true
         // A release record begins another command, which needs its own approval.
         let mayRunAgain: Bool = !write.review.isOfHelmHistory && changes.first?.createsHookTwice == true
-        let target: ChangeTarget = deletesHook ? part.target.planned(for: part.stored) : part.target
+        var target: ChangeTarget = part.target
+        if deletesHook, let name = part.stored?.generatedName { target.name = name }
         guard deletesHook || mayRunAgain || !objectives.isEmpty,
             let change = changes.first(where: {
                 $0.through == nil && $0.kind == part.target.kind && $0.target == part.target.name
@@ -71,13 +72,10 @@ extension WriteJudge {
                 now - start < WriteMachine.timeout.duration
             else { return false }
             if requested.createsHook, deletesHook { return true }
-            let hook: PlannedChange? =
-                requested.createsHook ? task.status.plan?.changes.first(where: part.isPlanned) : nil
-            if mayRunAgain, task.status.steps.contains(where: { $0.name == hook?.name && $0.attempts > 0 }) {
-                return true
-            }
+            let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
+            if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
             return objectives.contains(task.spec.objective)
-                && (hook != nil
+                && (task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
                     || part.reverses(requested, admitted: admitted, isAutoscaled: change.mostReplicas != nil))
         }
     }
