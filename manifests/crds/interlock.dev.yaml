@@ -2292,7 +2292,7 @@ spec:
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         over:
-                          description: 'For a lease: size that the pool had without the lease when Interlock admitted it.'
+                          description: 'For a lease: size that the target had without the lease when Interlock admitted it.'
                           type: integer
                           format: int64
                         earlier:
@@ -2443,7 +2443,7 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     over:
-                      description: 'For a lease: size that the pool had without the lease when Interlock admitted it.'
+                      description: 'For a lease: size that the target had without the lease when Interlock admitted it.'
                       type: integer
                       format: int64
                     earlier:

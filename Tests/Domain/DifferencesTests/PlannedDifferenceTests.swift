@@ -185,8 +185,9 @@ struct PlannedDifferenceTests {
             let content = Comparison.of(nil, ["spec": spec]).map(ServerDefaults(for: kind).removed)
             return LineWriter.lines(of: content).map(\.text).joined()
         }
-        #expect(!shown(.service, ["type": "NodePort", "ipFamilies": ["IPv4"]]).contains("IPv4"))
-        #expect(shown(.service, ["ipFamilies": ["IPv4", "IPv6"]]).contains("IPv4"))
+        let service = TargetKind(group: "", name: "Service")
+        #expect(!shown(service, ["type": "NodePort", "ipFamilies": ["IPv4"]]).contains("IPv4"))
+        #expect(shown(service, ["ipFamilies": ["IPv4", "IPv6"]]).contains("IPv4"))
         let ports: JSONValue = [["port": 80, "protocol": "TCP"], ["port": 53, "protocol": "UDP"]]
         let policy = shown(
             TargetKind(group: "networking.k8s.io", name: "NetworkPolicy"), ["ingress": [["ports": ports]]])

@@ -88,9 +88,9 @@ class Kubelets:
                 self.report(pod, "Failed", False, {"running": None, "terminated": ended})
             self.client.delete(pod, gracePeriodSeconds=0, preconditions={"uid": metadata["uid"]})
 
-    def finish(self, pod):
-        ended = {"exitCode": 0, "finishedAt": timestamp()}
-        self.report(pod, "Succeeded", False, {"running": None, "terminated": ended})
+    def finish(self, pod, code=0):
+        ended = {"exitCode": code, "finishedAt": timestamp()}
+        self.report(pod, "Failed" if code else "Succeeded", False, {"running": None, "terminated": ended})
 
     def report(self, pod, phase, is_ready, state):
         status = {

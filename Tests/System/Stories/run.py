@@ -21,6 +21,7 @@ from plots import NAMED, find
 from pools import MovedJobStory
 from releases import ChartStory, ReleaseStory
 from rights import RightsStory
+from rollbacks import RollbackStory
 from rollouts import RolloutStory
 from series import SeriesStory, outcomes, summary
 from theft import TheftStory
@@ -49,6 +50,7 @@ def tell(world, name, turn):
         "leftover": LeftoverStory,
         "series": SeriesStory,
         "defaults": DefaultsStory,
+        "rollback": RollbackStory,
         "rollout": RolloutStory,
         "together": TogetherStory,
         "helm": ReleaseStory,

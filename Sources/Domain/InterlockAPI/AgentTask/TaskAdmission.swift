@@ -111,7 +111,7 @@ public struct AdmittedTarget: SchemaObject {
     /// Kept for pools, so that the reserved cost survives a restart until the pool adopts the content. For other kinds than
     /// Interlock's own, only the fields that the change sets.
     public var spec: JSONObject?
-    /// For a lease: the nodes that the pool has without it.
+    /// For a lease: the nodes that the pool has without it. For a change that ends the lease of a workload: its size.
     public var over: Int?
     /// For a rollback; nil for a deletion, a lease, and an object that the change creates.
     public var earlier: EarlierValues?
@@ -138,7 +138,7 @@ public struct AdmittedTarget: SchemaObject {
             "New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes."
         ),
         .optional(
-            "over", \.over, "For a lease: size that the pool had without the lease when Interlock admitted it."),
+            "over", \.over, "For a lease: size that the target had without the lease when Interlock admitted it."),
         .optional("earlier", \.earlier, "Earlier values of the target, for a rollback."),
         .optional("sealed", \.sealed, "Instead of earlier, if only readers of the target may see the values."),
         .collection(

@@ -37,6 +37,10 @@ extension GateInput {
         if let reason = reasonAgainstGrant { return [.grantNotApplicable(cause: reason)] }
         // The leases of a task hold its room from its admission on.
         if request.isAdmitted, request.changes.allSatisfy({ $0.direct == nil }) { return [] }
+        return findings(onRoomIn: grant)
+    }
+
+    func findings(onRoomIn grant: ActiveGrant) -> [Finding] {
         let status: GrantStatus = grant.status
         return changes.flatMap { change -> [Finding] in
             guard let fit = change.grantFit else { return [] }

@@ -74,6 +74,7 @@ extension Gate {
         }
         if !holding.isEmpty { return .held(holding.map(\.message).joined(separator: "; ")) }
         guard case .rollback(let tolerated) = purpose else { return nil }
+        if let objection = input.objectionToRestoring { return objection }
         let newer = violations(of: input.asked, \.after, in: input.context).filter {
             !tolerated.contains(digest(of: $0.violation))
                 && !tolerated.contains(digest(of: EarlierDigests.violation(of: $0)))

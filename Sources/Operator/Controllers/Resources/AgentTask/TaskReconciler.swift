@@ -23,7 +23,7 @@ struct TaskReconciler: Reconciler {
 
     var admission: AdmissionService { pipeline.admission }
     var ledgers: Ledgers { pipeline.ledgers }
-    var gate: WriteGate { WriteGate(context: context, admission: admission, fresh: fresh) }
+    var gate: WriteGate { WriteGate(context: context, admission: admission, fresh: fresh, ledgers: ledgers) }
     private var breakGlass: BreakGlassReviewer {
         BreakGlassReviewer(context: context, approvals: approvals, admission: admission)
     }

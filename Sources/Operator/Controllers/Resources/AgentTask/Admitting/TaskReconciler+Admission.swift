@@ -90,7 +90,8 @@ extension TaskReconciler {
         return recorded(result, of: task, earlier: status, targets: targets, now: now)
     }
 
-    /// Records the limits that the targets already violate, so that only new violations block a rollback.
+    /// Records the limits that the targets already violate, so that only new violations block a rollback, and the
+    /// leases that the task ends.
     private func noteViolations(before input: GateInput, in targets: inout [AdmittedTarget]) {
         for index in targets.indices where targets[index].earlierDigest != nil {
             let name = targets[index].change
@@ -98,6 +99,7 @@ extension TaskReconciler {
                 $0.name == name || $0.name.hasPrefix(name + "/")
             }
             targets[index].tolerated = Gate.toleratedViolations(before: changes, of: input)
+            if !targets[index].kind.isOwn { targets[index].over = input.sizeWithoutLease(endedBy: name) }
         }
     }
 

@@ -12,6 +12,8 @@ struct WriteGate: Sendable {
     let admission: AdmissionService
     /// Nil unless this reconcile has admitted the task.
     var fresh: FreshAdmission?
+    /// Nil for a caller that rolls nothing back.
+    var ledgers: Ledgers?
 
     /// Private, so that no other code can get the client in the name of the gate.
     private struct Key: ObjectOwner {}
@@ -45,6 +47,9 @@ struct WriteGate: Sendable {
         if fresh == nil, case .change(let change, _, _) = write, !change.target.kind.isOwn,
             let result = try await newHarm(of: prepared.changes, for: task, by: agent.known, at: now)
         {
+            return result
+        }
+        if case .restore = write, let result = try await recordLeases(of: prepared, for: task, by: agent, at: now) {
             return result
         }
         // Last, so that as little time as possible passes before the deletion.
@@ -105,6 +110,27 @@ struct WriteGate: Sendable {
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
+    }
+
+    /// Takes the room that a restored workload needs in its grant. Otherwise its lease would also take it for a person's change.
+    private func recordLeases(
+        of write: PreparedWrite, for task: AgentTask, by agent: AgentEligibility, at now: Timestamp
+    )
+        async throws -> WriteResult?
+    {
+        let isLeased: Bool = context.cluster.workloadLeases.contains { lease in
+            write.changes.contains { lease.mayGrow(by: $0, in: task.key.namespace) }
+        }
+        guard isLeased, let ledgers else { return nil }
+        var change: ChangeRequest = admission.request(of: task, for: write.changes)
+        // A rollback does not renew the task's lease.
+        change.lease = nil
+        let request = AdmissionRequest(.write, of: task, change: change, basis: .admittedTask(write.purpose, agent))
+        guard
+            case .failure(let stop) = try await AdmissionPipeline(admission: admission, ledgers: ledgers).hold(
+                request, at: now)
+        else { return nil }
+        return .held(stop.message)
     }
 
     /// Checks again what made a deletion safe, where the preconditions of the request cannot cover it.
