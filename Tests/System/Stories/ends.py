@@ -17,7 +17,7 @@ WITH_TASKS = ("careless", "deleting-tasks", "swapping-task", "shared-task", "pre
 class EndStory(Team):
     def __init__(self, world, name, plot):
         # Only an agent that sends tasks needs a controller that can write its workloads.
-        sends_tasks = plot.end == "task" or plot.kind in WITH_TASKS
+        sends_tasks = plot.end in ("task", "rollback") or plot.kind in WITH_TASKS
         super().__init__(world, name, is_direct_only=not sends_tasks)
         self.plot = plot
         # Long enough for all that precedes the end. A CronJob waits for a full minute.
