@@ -144,26 +144,30 @@ class ChartStory(ReleaseStory):
         self.expect_warning("as a hook that can run twice")
 
     def dropped_objects(self):
-        """The rollback creates them again. The request shows the one that a person has changed since its install."""
+        """The rollback creates them again. The request shows those that have changed or gone since the install."""
         worker, job = self.workload("Deployment", "worker", 1, 0), self.workload("Job", "migration", 1, 0)
         drifted = self.workload("Deployment", "drifted", 3)
         worker["spec"]["template"]["metadata"]["annotations"] = {"checksum/config": "abc"}
-        for item in worker, job, drifted:
+        gone = self.workload("Job", "gone", 1, 0)
+        port = make("Service", "port", self.name, spec={"type": "NodePort", "ports": [{"port": 80, "nodePort": 30085}]})
+        for item in worker, job, drifted, gone:
             item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
-        self.save(self.web, worker, job, drifted)
+        self.save(self.web, worker, job, drifted, gone, port)
         self.install_under_limit(6)
         self.person.patch(drifted, {"metadata": {"annotations": {"note": "old"}}, "spec": {"replicas": 2}})
+        self.person.patch(port, {"metadata": {"annotations": {"note": "old"}}})
+        self.person.delete(gone)
         run("kubectl", "rollout", "restart", "deployment/worker", "-n", self.name)
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
-        for number in 2, 3:
+        for number in range(2, 6):
             (self.chart / f"templates/{number}.yaml").unlink()
         self.save(self.web, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
         until("both are back", lambda: [self.status(item).get("readyReplicas") for item in (worker, drifted)] == [1, 3])
         (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
         until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
-        created = [write["target"]["name"] for write in task["spec"]["writes"] if write["verb"] == "Create"]
-        require(created == ["hook", "drifted"], f"the request creates {created}")
+        created = {write["target"]["name"] for write in task["spec"]["writes"] if write["verb"] == "Create"}
+        require(created == {"hook", "drifted", "gone", "port"}, f"the request creates {created}")
 
     def cleanup_hooks(self):
         """The uninstall after a failed install runs hooks that the install has not."""

@@ -58,9 +58,10 @@ struct HelmPlanner: Sendable {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
+        // A rollback also creates those that are gone already, such as a Job after its time to live.
         let deleted: [JSONValue] = steps.compactMap { step in
             guard command == .upgrade, case .delete(let manifest) = step,
-                writes.contains(where: { $0.target.isSameObject(as: ChangeTarget(ofManifest: manifest)) })
+                manifest[path: "metadata", "annotations", "helm.sh/resource-policy"] != "keep"
             else { return nil }
             return manifest
         }
@@ -128,9 +129,19 @@ struct HelmPlanner: Sendable {
 
     /// Nil if the API server rejects it, because the upgrade may be what repairs the object.
     private func creation(inRollback manifest: JSONValue) async throws -> ObjectWrite? {
-        do { return try await creation(of: manifest) } catch let status as Status
-            where (400..<429).contains(status.code)
-        {
+        do {
+            do { return try await creation(of: manifest) } catch let status as Status
+                where (400..<429).contains(status.code)
+            {
+                // The present object can hold the port, the host name or the quota that its copy would need.
+                guard case .found(let reference, let live?) = try await place(of: manifest) else { return nil }
+                let version: JSONValue = live[path: "metadata", "resourceVersion"] ?? .null
+                let object: JSONValue = manifest.merging(patch: ["metadata": ["resourceVersion": version]])
+                return ObjectWrite(
+                    from: nil,
+                    to: try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) })
+            }
+        } catch let status as Status where (400..<429).contains(status.code) {
             return nil
         }
     }
