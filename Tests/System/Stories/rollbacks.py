@@ -1,19 +1,19 @@
-"""A task scales a Deployment down and then fails, so Interlock rolls it back beside a grant or a lease."""
+"""A task changes a Deployment and then fails, so Interlock rolls it back beside a grant or a lease."""
 
 import time
 
-from api import make, require, until
+from api import make, require, timestamp, until
 from grants import GrantStory
 from team import patiently
 
 
 class RollbackStory(GrantStory):
-    def shrink(self, replicas):
+    def change(self, replicas, **fields):
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
         check = self.workload("Job", "check", size=1, gpus=0)
         check["spec"]["backoffLimit"] = 0
-        changes = [{"name": "shrink", "target": target, "spec": {"replicas": replicas}}, self.step(check)]
-        self.task = self.request("shrink", changes=changes, onFailure="Rollback")
+        changes = [{"name": "change", "target": target, "spec": {"replicas": replicas, **fields}}, self.step(check)]
+        self.task = self.request("change", changes=changes, onFailure="Rollback")
         until("the check runs", lambda: self.observer.running(self.name, "check"))
         until("the pods have stopped", lambda: self.pods() == replicas)
 
@@ -30,7 +30,7 @@ class RollbackStory(GrantStory):
     def ended_rollback(self):
         self.begin(gpus=4)
         self.ready_pods(4, grace=1)
-        self.shrink(0)
+        self.change(0)
         until("the grant is revoked", self.revoked_at, every=2)
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
         self.fail_check("keeps the change")
@@ -40,7 +40,7 @@ class RollbackStory(GrantStory):
         """The rollback waits for room, and its pods then end with the grant."""
         self.begin(gpus=4)
         self.ready_pods(4, grace=1)
-        self.shrink(1)
+        self.change(1)
         until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == 1)
         job = self.passes(self.named("Job", "next", size=3))
         self.fail_check("would have 7 GPUs")
@@ -52,10 +52,19 @@ class RollbackStory(GrantStory):
         self.revoke(size=4)
 
     def unleased_rollback(self):
-        server = self.person.create(self.named("Deployment", "server"))
+        server = self.person.create(self.named("Deployment", "server", size=2))
         patch = {"metadata": {"annotations": {"interlock.dev/lease": "1h"}}, "spec": {"replicas": 3}}
         self.write(lambda: self.agent.patch(server, patch))
         until("the leased pods run", lambda: self.status(server).get("readyReplicas") == 3)
-        self.shrink(1)
-        self.fail_check("has ended its lease")
-        self.expect_size(1)
+        self.change(1)
+        self.fail_check("was restored without its leased replicas")
+        self.expect_size(2)
+
+    def surging_rollback(self):
+        self.begin(gpus=3)
+        self.ready_pods(2, grace=1)
+        self.change(2, template={"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": timestamp()}}})
+        until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == 2)
+        self.passes(self.named("Job", "next"))
+        self.fail_check("does not cover 4 GPUs during a rollout")
+        self.revoke(size=3)

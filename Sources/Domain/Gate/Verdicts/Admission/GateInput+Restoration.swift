@@ -12,7 +12,9 @@ extension GateInput {
         if let lease, lease.stoppedAt != nil || lease.isStopping {
             return .refused("its \(lease.grant == nil ? "lease" : "grant") has ended, so nothing would end its pods")
         }
-        guard changes.contains(where: { $0.workload?.startsGPUs == true }) else { return nil }
+        guard changes.contains(where: { $0.workload?.startsGPUs == true || $0.grantFit?.surge != nil }) else {
+            return nil
+        }
         guard let grant = request.grant else {
             let wasGranted: Bool = asked.grantChoice != .noGrant || (lease?.grant != nil && lease?.endedAt == nil)
             return wasGranted ? .refused("its grant no longer covers the earlier GPUs") : nil

@@ -96,6 +96,10 @@ extension StepStatus {
             phase = .failed
             message = "\(target.title) keeps the change until a user reverts it: \(reason)"
             return .requeue
+        case .written where action == .restore && !target.kind.isOwn && target.over != nil:
+            phase = .failed
+            message = "\(target.title) was restored without its leased replicas, because the change has ended its lease"
+            return .requeue
         case .written:
             attempts += 1
             phase = .waiting

@@ -151,12 +151,16 @@ struct WritePreparation: Sendable {
             return try await application(
                 change, to: live, plan: task.status.rollback?.digest, expecting: earlier.digest, for: purpose)
         }
-        guard target.over == nil else {
-            return .impossible(.refused("the change has ended its lease, so nothing would end the earlier replicas"))
-        }
         // An ordinary patch, because a server-side apply would remove the fields again as soon as the task no longer applies
         // them. The API server has stored these values before, so they need no dry run.
-        let patch = JSONValue.object(earlier.patch(over: target.spec ?? [:]))
+        var patch = JSONValue.object(earlier.patch(over: target.spec ?? [:]))
+        if let lasting = target.over {
+            guard let size = ["replicas", "parallelism"].first(where: { patch[$0] != nil }) else {
+                return .impossible(
+                    .refused("the change has ended its lease, so nothing would end the earlier replicas"))
+            }
+            patch[size] = lasting.json
+        }
         let direct = TargetChange(change, live: live, after: live.spec.merging(patch: patch))
         return .ready(
             PreparedWrite(
