@@ -71,7 +71,7 @@ NAMED = {
     **{name: Plot("grant", name) for name in ("longer-grace", "deleting-tasks", "swapping-task", "persons-range")},
     **{name: Plot("grant", name) for name in ("former-autoscaler", "widened-rollout", "straggler")},
     **{name: Plot("rollback", name) for name in ("ended-rollback", "crowded-rollback", "unleased-rollback")},
-    "surging-rollback": Plot("rollback", "surging-rollback"),
+    **{name: Plot("rollback", name) for name in ("surging-rollback", "nested-rollback")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

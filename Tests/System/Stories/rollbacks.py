@@ -60,6 +60,22 @@ class RollbackStory(GrantStory):
         self.fail_check("was restored without its leased replicas")
         self.expect_size(2)
 
+    def nested_rollback(self):
+        """It removes the fields that the task added, and not the objects that contain them."""
+        server = self.named("Deployment", "server", size=2)
+        server["spec"]["strategy"] = {"type": "Recreate"}
+        server = self.person.create(server)
+        term = {"matchExpressions": [{"key": "fleet", "operator": "Exists"}]}
+        affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}}
+        pod = {"nodeSelector": {"first-1": "False"}, "affinity": affinity, "terminationGracePeriodSeconds": 1}
+        strategy = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1}}
+        self.change(2, template={"metadata": {"annotations": {"note": "new"}}, "spec": pod}, strategy=strategy)
+        self.fail_check("")
+        until("it has ended", lambda: self.status(self.task)["phase"] in ("RolledBack", "Failed"), every=1)
+        spec = self.admin.get(server)["spec"]
+        require(spec == server["spec"], f"{self.status(self.task)['message']}: {spec}")
+        self.note = "the spec is as it was"
+
     def surging_rollback(self):
         self.begin(gpus=3)
         self.ready_pods(2, grace=1)

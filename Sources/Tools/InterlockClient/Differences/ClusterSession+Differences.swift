@@ -85,7 +85,7 @@ private struct TargetReader {
         let annotations = try ObjectMeta(json: target["metadata"] ?? [:]).annotations
         guard let earlier = admitted.unsealed(with: annotations).earlier else { return }
         let content = target[admitted.kind.contentField] ?? [:]
-        sources.before.append(content.merging(patch: .object(earlier.patch(over: admitted.spec ?? [:]))))
+        sources.before.append(content.merging(patch: .object(earlier.patch(over: admitted.spec ?? [:], in: content))))
     }
 
     private func add(_ target: JSONValue, of kind: TargetKind, to sources: inout PlanSources) throws {

@@ -67,7 +67,8 @@ package struct TaskRollback {
         }
         action =
             switch TargetRollback(of: target.unsealed(with: metadata?.annotations ?? [:]), live: now) {
-            case .restore(let earlier): .restore(earlier.patch(over: changed))
+            case .restore(let earlier):
+                .restore(earlier.patch(over: changed, in: live?[target.kind.contentField] ?? [:]))
             case .delete: .delete
             case .restored, .deleting, .done: .none
             case .keep(let reason): .keep(reason)

@@ -31,17 +31,34 @@ extension EarlierValues {
     }
 
     /// A merge patch that restores the values after `changed` was applied. Fields that had no value are removed.
-    public func patch(over changed: JSONObject) -> JSONObject { Self.patch(to: spec, over: changed) }
+    public func patch(over changed: JSONObject) -> JSONObject { patch(over: changed, in: [:]) }
 
-    private static func patch(to earlier: JSONObject, over changed: JSONObject) -> JSONObject {
+    /// The same for a target with this content. An object to which the change only added fields keeps its other ones.
+    package func patch(over changed: JSONObject, in live: JSONValue) -> JSONObject {
+        Self.patch(to: spec, over: changed, in: live)
+    }
+
+    private static func patch(to earlier: JSONObject, over changed: JSONObject, in live: JSONValue?) -> JSONObject {
         var patch = earlier
         for (key, new) in changed {
+            // Kubernetes fills it with defaults, and rejects it beside another strategy.
+            let isForbidden: Bool = key == "rollingUpdate" && earlier["type"] ?? "RollingUpdate" != "RollingUpdate"
             switch (earlier[key], new) {
+            case (nil, .object(let new)) where !isForbidden && hasFields(live?[key], besides: new):
+                patch[key] = .object(Self.patch(to: [:], over: new, in: live?[key]))
             case (nil, _): patch[key] = .null
-            case (.object(let old)?, .object(let new)): patch[key] = .object(Self.patch(to: old, over: new))
+            case (.object(let old)?, .object(let new)):
+                patch[key] = .object(Self.patch(to: old, over: new, in: live?[key]))
             default: break
             }
         }
         return patch
+    }
+
+    private static func hasFields(_ live: JSONValue?, besides changed: JSONObject) -> Bool {
+        (live?.objectValue ?? [:]).contains { key, value in
+            guard let new = changed[key] else { return true }
+            return new.objectValue.map { hasFields(value, besides: $0) } ?? false
+        }
     }
 }
