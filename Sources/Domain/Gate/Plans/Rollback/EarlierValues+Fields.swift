@@ -20,7 +20,9 @@ extension EarlierValues {
         var values = JSONObject()
         for (key, new) in change {
             guard let old = spec[key] else { continue }
-            guard case .object(let newMembers) = new, case .object(let oldMembers) = old else {
+            // Kubernetes replaces these maps as a whole, so the change also removes the keys that it does not name.
+            let isAtomic: Bool = key == "nodeSelector" || key == "selector"
+            guard !isAtomic, case .object(let newMembers) = new, case .object(let oldMembers) = old else {
                 values[key] = old
                 continue
             }
