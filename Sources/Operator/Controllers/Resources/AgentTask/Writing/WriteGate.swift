@@ -121,7 +121,8 @@ struct WriteGate: Sendable {
         let isLeased: Bool = context.cluster.workloadLeases.contains { lease in
             write.changes.contains { lease.mayGrow(by: $0, in: task.key.namespace) }
         }
-        guard isLeased, let ledgers else { return nil }
+        guard isLeased else { return nil }
+        guard let ledgers else { return .held("the write needs room in a lease, which only its task can take") }
         var change: ChangeRequest = admission.request(of: task, for: write.changes)
         // A rollback does not renew the task's lease.
         change.lease = nil
