@@ -14,7 +14,7 @@ extension AllowanceBounds {
         guard workload.addsGPUs, !(workload.runsWithoutEnd && ceilings.hourly != nil) else { return nil }
         guard workload.lease != nil || workload.duration != nil else {
             return
-                "runs GPUs without an end (it has neither the annotation \(InterlockKey.lease) nor a Job's activeDeadlineSeconds), and so can cost more than \(source)"
+                "runs GPUs without an end (it has no annotation \(InterlockKey.lease), and is not a Job with activeDeadlineSeconds), and so can cost more than \(source)"
         }
         guard estimate.isKnown else { return "has an unknown cost, which can exceed \(source)" }
         let author = History.Step(.total, by: request, at: context.now)
