@@ -279,6 +279,41 @@ class ChartStory(ReleaseStory):
     def disabled_autoscaler(self):
         self.enabled_autoscaler(enables=False)
 
+    def budgeted_autoscaler(self):
+        """The earlier manifest has no replicas, so the rollback leaves one until the autoscaler is back."""
+        server, scaler = self.workload("Deployment", "a", 3, 0), self.scaler_of("a", 4, least=3)
+        budget = make(
+            "PodDisruptionBudget", "a", self.name, spec={"minAvailable": 2, "selector": server["spec"]["selector"]}
+        )
+        del server["spec"]["replicas"]
+        self.save(server, budget, scaler)
+        self.install_under_limit(4)
+        until("the autoscaler has raised it", lambda: self.status(server).get("readyReplicas") == 3)
+        server["spec"]["replicas"] = 3
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, budget, self.hook)
+        self.expect_warning("this happens only in a rollback this leaves 1 ready pod")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
+    def hotfix(self):
+        """The rollback restores the earlier manifests, and not what a person has changed since."""
+        server, other = self.workload("Deployment", "a", 1), self.workload("Deployment", "b", 2)
+        container = server["spec"]["template"]["spec"]["containers"][0]
+        container["envFrom"] = [{"secretRef": {"name": "first"}}]
+        self.save(server, other)
+        self.install_under_limit(6)
+        run("kubectl", "set", "image", "deployment/a", "*=example.com/model:hotfix", "-n", self.name)
+        self.person.patch(other, {"spec": {"replicas": 3}})
+        container.update(image="example.com/model:2-bad", envFrom=[{"secretRef": {"name": "second"}}])
+        other["spec"]["replicas"] = 3
+        self.save(server, other, self.hook)
+        upgrade = "upgrade", "web", self.chart, "--force-conflicts", "--atomic", "--timeout", "20s"
+        self.expect("has been rolled back", *upgrade)
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+        cost = task["status"]["plan"]["cost"]
+        require(cost["hourlyAfter"] == cost["hourlyBefore"], f"the plan counts on the rollback's saving: {cost}")
+
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))
 

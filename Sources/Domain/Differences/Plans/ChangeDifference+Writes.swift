@@ -12,7 +12,7 @@ extension ChangeDifference {
             try? RequestedWrite(json: $0)
         }
         // Helm deletes the present object before such a creation.
-        let object: JSONValue? = stored?.createsHook == true || stored?.isOnlyInRollback == true ? nil : sources.object
+        let object: JSONValue? = stored?.createsHook == true || stored?.createsInRollback == true ? nil : sources.object
         let opened = stored?.opened(with: object ?? sources.keyHolder)
         if let opened, let write = try? ObjectWrite(opened, on: object),
             write.isPlanned(as: planned)

@@ -1,4 +1,5 @@
 import Differences
+import Gate
 import InterlockAPI
 import InterlockClient
 import KubeCore
@@ -43,8 +44,9 @@ package struct PlanReport {
                 .flatMap { DifferenceReport(terminal: terminal).lines(of: $0, indent: "    ") }
             let unlisted = change.unlisted.isEmpty ? [] : ["not known to be harmless:"] + change.unlisted
             let harms: [String] = plan.changes.count > 1 ? change.effects.map { "this \($0.text)" } : []
-            return facts.lines(verb, title, style: .bold) + facts.lines("", harms, style: .red) + lines
-                + facts.lines("", unlisted, style: .yellow)
+            let condition: [String] = change.isOnlyInRollback ? ["this happens only in a rollback"] : []
+            let heading: [String] = facts.lines(verb, title, style: .bold) + facts.lines("", condition)
+            return heading + facts.lines("", harms, style: .red) + lines + facts.lines("", unlisted, style: .yellow)
         }
     }
 

@@ -3,16 +3,29 @@ import InterlockAPI
 /// How the request for a Helm command says that it includes the rollback after a failure.
 package enum HelmRollback {
     package static let objectiveSuffix: String = ", and its rollback if it fails"
-    /// Begins the name of a creation that Helm makes only if the command fails. Its task succeeds without it.
+    /// Begins the name of a write that Helm makes only if the command fails. Its task succeeds without it.
+    ///
+    /// An update starts from the present object, so its plan shows how the rollback's result differs from today.
     package static let writePrefix: String = "only-in-rollback-"
+
+    fileprivate static func includes(_ verb: WriteVerb?, named name: String) -> Bool {
+        (verb == .create || verb == .update) && name.hasPrefix(writePrefix)
+    }
 }
 
 extension RequestedWrite {
-    package var isOnlyInRollback: Bool { verb == .create && name.hasPrefix(HelmRollback.writePrefix) }
+    package var isOnlyInRollback: Bool { HelmRollback.includes(verb, named: name) }
+
+    /// Whether Helm deletes the present object of that name first.
+    package var createsInRollback: Bool { verb == .create && isOnlyInRollback }
+}
+
+extension PlannedChange {
+    package var isOnlyInRollback: Bool { HelmRollback.includes(verb, named: name) }
 }
 
 extension TargetChange {
-    var isOnlyInRollback: Bool { direct?.verb == .create && name.hasPrefix(HelmRollback.writePrefix) }
+    var isOnlyInRollback: Bool { HelmRollback.includes(direct?.verb, named: name) }
 }
 
 extension ChangeRequest {
@@ -21,4 +34,7 @@ extension ChangeRequest {
         change.name.hasPrefix(HelmRollback.writePrefix) && changes.count { $0.through == nil } > 1
             && changes.contains { $0.name == change.stepName && $0.isOnlyInRollback }
     }
+
+    /// Whether it is a rollback's change of a workload that the totals count already, with its size after the other writes.
+    func restores(_ change: TargetChange) -> Bool { change.before != nil && defers(change) }
 }

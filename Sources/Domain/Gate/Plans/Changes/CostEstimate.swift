@@ -85,6 +85,8 @@ struct CostEstimate: Sendable {
         // The earlier cost would have ended, so all of it is added again, as when a lease is extended.
         let before = workload.outlastsDeadline ? 0 : Int128(min(start, sizes.before.hourly).millionths)
         let after = Int128(sizes.after.hourly.millionths)
+        // A rollback may never happen, so what it saves pays for nothing.
+        if workload.isInRollback, after <= before { return }
         millionthsBefore += before
         millionthsAfter += after
         if workload.raises, after > before, workload.duration == nil, workload.lease == nil {

@@ -29,6 +29,8 @@ final class WorkloadChange: Sendable {
     let mayGrow: Bool
     /// Whether its owner restores what the change takes away.
     let isRestored: Bool
+    /// Whether only a rollback changes the existing workload in this way.
+    let isInRollback: Bool
     /// Whether it is deleted without its pods.
     let isOrphaning: Bool
     /// Whether it has waited in a queue, and starts or moves to another one.
@@ -84,6 +86,7 @@ final class WorkloadChange: Sendable {
         self.mayGrow = mayGrow
         isRestored = !mayGrow && change.state.owner != nil && old != new
         isOrphaning = change.isOrphaning
+        isInRollback = request.restores(change)
         if isRestored || isOrphaning { new = old }
         // No limit holds waiting work in full, so leaving its queue adds all of it.
         isLeavingQueue = old.map { $0.isWaiting && new?.leavesQueue(of: $0) == true } ?? false

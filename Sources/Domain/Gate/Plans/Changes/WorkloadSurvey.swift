@@ -27,8 +27,10 @@ struct WorkloadSurvey: Sendable {
         var listed = context.commitments.workloads.filter {
             $0.endedAt == nil && ($0.isObserved != true || $0.namespace == request.namespace)
         }
-        let counted = groups.map { places in
-            listed.firstIndex { $0.isTarget(of: request.changes[places[0]], in: request) }.map { listed.remove(at: $0) }
+        let counted: [CountedWorkload?] = groups.map { places in
+            let change: TargetChange = request.changes[places[0]]
+            if request.restores(change) { return nil }
+            return listed.firstIndex { $0.isTarget(of: change, in: request) }.map { listed.remove(at: $0) }
         }
         let targets: [WorkloadID?] = zip(groups, counted).map { places, counted in
             let change = request.changes[places[0]]
@@ -46,7 +48,7 @@ struct WorkloadSurvey: Sendable {
             let change = WorkloadChange(
                 places.map { request.changes[$0] }, counted: counted[index], present: present[index], of: request,
                 pools, in: held)
-            pools.take(change.most.after)
+            if !change.isInRollback { pools.take(change.most.after) }
             changes[places[0]] = change
         }
     }
@@ -67,8 +69,8 @@ struct WorkloadSurvey: Sendable {
         grantRates = [.before: rates, .after: rates]
     }
 
-    /// In the order of the request.
-    var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value) }
+    /// In the order of the request. Each workload appears once, so not as a rollback would leave it.
+    var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value).filter { !$0.isInRollback } }
 
     /// The places of the changes of each object that may have pods, the direct change first.
     private static func groups(in request: ChangeRequest, _ kinds: WorkloadKinds) -> [[Int]] {

@@ -112,6 +112,7 @@ extension ObjectWrite {
             admitted.after = ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: target.kind))
             admitted.spec = before[path: "spec", "replicas"].map { ["replicas": $0] }
         }
+        if requested.isOnlyInRollback { admitted.spec = after?[path: "spec", "replicas"].map { ["replicas": $0] } }
         return admitted
     }
 
@@ -190,13 +191,30 @@ extension ObjectWrite {
         case (.update, .update):
             // A rollback cannot remove the keys that came from `stringData`.
             if isRewritten, marks.after == admitted.after { return true }
-            var live: JSONValue? = stored
-            if isAutoscaled, let replicas = write.patch.last(where: { $0["path"] == "/spec/replicas" })?["value"] {
-                live?["spec"]?["replicas"] = replicas
-            }
-            return isEarlier && (scales || before?[path: "spec", "replicas"] == after?[path: "spec", "replicas"])
-                && (isRewritten || Self.progress(of: write, admitted: admitted, live: live) == .written)
+            return isEarlier && (scales || keepsReplicas)
+                && (isRewritten || follows(write, admitted: admitted, isAutoscaled: isAutoscaled))
         default: return false
         }
     }
+
+    /// Whether its target is as an admitted write left it.
+    package func follows(_ write: RequestedWrite, admitted: AdmittedTarget, isAutoscaled: Bool) -> Bool {
+        var live: JSONValue? = stored
+        if isAutoscaled, let replicas = write.patch.last(where: { $0["path"] == "/spec/replicas" })?["value"] {
+            live?["spec"]?["replicas"] = replicas
+        }
+        return Self.progress(of: write, admitted: admitted, live: live) == .written
+    }
+
+    /// Whether it is an update that leaves its target as the admitted write of a rollback would.
+    package func hasResult(of admitted: AdmittedTarget) -> Bool {
+        guard verb == .update, let before, let after,
+            WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
+        else { return false }
+        let result: JSONValue = WrittenContent.setting(restartTime: nil, in: after)
+        return [true, false].contains { Self.mark(of: result, withReplicas: $0) == admitted.after }
+            && (keepsReplicas || after[path: "spec", "replicas"] == admitted.spec?["replicas"])
+    }
+
+    private var keepsReplicas: Bool { before?[path: "spec", "replicas"] == after?[path: "spec", "replicas"] }
 }

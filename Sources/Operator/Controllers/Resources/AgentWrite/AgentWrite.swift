@@ -20,8 +20,6 @@ struct AgentWrite: Sendable {
     private(set) var task: AgentTask
     /// The writes of that task: this one, or those that a release record announces.
     private(set) var parts: [ObjectWrite]
-    /// For the record of an install or upgrade: the creations that only its rollback makes.
-    var rollback: [ObjectWrite] = []
     /// With the change as the review shows it.
     var request: ChangeRequest
     /// For the first try at a decision, so that the agent waits for the target and the policies at the same time.

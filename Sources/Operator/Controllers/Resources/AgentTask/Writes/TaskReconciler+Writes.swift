@@ -17,8 +17,12 @@ extension TaskReconciler {
             guard let write = task.spec.writes.first(where: { $0.name == step.name }), let admission = status.admission,
                 let admitted = admission.targets.first(where: { $0.change == step.name })
             else { continue }
-            let live = try await targets(of: task).object(of: write, named: step.attempt?.name)
-            var progress = ObjectWrite.progress(of: write, admitted: admitted, live: live)
+            // The other writes change the target of a rollback, which does not outdate it.
+            let isAwaited: Bool = !write.isOnlyInRollback
+            let live: JSONValue? =
+                isAwaited ? try await targets(of: task).object(of: write, named: step.attempt?.name) : nil
+            var progress: ObjectWrite.Progress =
+                isAwaited ? ObjectWrite.progress(of: write, admitted: admitted, live: live) : .unchanged
             // After a scale, the write would still apply, but the webhook no longer finds it in the plan.
             if phase == .pending, progress == .unchanged, let live,
                 let planned = status.plan?.changes.first(where: { $0.name == step.name }),
@@ -32,7 +36,6 @@ extension TaskReconciler {
             }
             status.steps[index] = WriteMachine.next(
                 step, of: write, live: live, progress: progress, admittedAt: admission.at ?? now, now: now)
-
         }
         // Before the timeout, only a write that its admission no longer covers is skipped.
         if now < (status.admission?.at ?? now) + WriteMachine.timeout.duration,

@@ -12,64 +12,80 @@ import Text
 /// The prediction only decides whether Helm may begin. Each write is still judged when it arrives, so a wrong prediction
 /// lets nothing pass that a person has not seen.
 struct HelmPlanner: Sendable {
-    struct Prediction: Sendable {
-        /// Those that change something.
-        let writes: [ObjectWrite]
-        /// What its rollback creates and the writes do not show: other hooks, and deleted objects that had drifted from their manifests.
-        let rollback: [ObjectWrite]
-    }
-
     /// Helm keeps ten revisions by default.
     private static let longestSearch: Int = 20
 
-    let client: ReadingClient
+    let command: HelmRelease.Command
+    private let client: ReadingClient
     /// For the dry runs.
-    let account: ConfinedAccount
-    let policies: PolicySet
-    let namespace: String
+    private let account: ConfinedAccount
+    private let policies: PolicySet
+    private let namespace: String
+    private let isServerSide: Bool
 
+    private var steps: [HelmStep] = []
+    /// Those that run only if the command fails.
+    private var rollbackHooks: [JSONValue] = []
     /// By API version and kind. Discovery is asked once for each.
     private var kinds: [[String]: ResourceKind] = [:]
-    private var isServerSide: Bool = false
 
-    init(_ context: ControllerContext, namespace: String) {
+    init(_ command: HelmRelease.Command, of release: HelmRelease, in namespace: String, _ context: ControllerContext)
+        async throws
+    {
         (client, account) = (context.client, context.account(.planning))
         (policies, self.namespace) = (context.cluster.policySetNow, namespace)
-    }
-
-    func prediction(of command: HelmRelease.Command, _ release: HelmRelease) async throws -> Prediction {
-        let (before, failed, rollbackHooks) = try await manifests(before: command, of: release)
+        (self.command, isServerSide) = (command, release.isServerSide)
+        let (before, failed, hooks) = try await manifests(before: release)
         let steps: [HelmStep] = try HelmStep.all(
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,
             hooks: release.hookDocuments(of: command))
         var parser = HelmParser()
-        let earlier: [JSONValue] = try parser.objects(in: rollbackHooks)
         var seen: Set<ChangeTarget> = []
-        let others: [JSONValue] = earlier.prefix(RequestedWrite.maximumInTask).filter { hook in
+        rollbackHooks = try parser.objects(in: hooks).prefix(RequestedWrite.maximumInTask).filter { hook in
             !steps.contains { $0.manifest == hook }
                 && (hook.generatedName != nil || seen.insert(ChangeTarget(ofManifest: hook)).inserted)
         }
-        var planner: HelmPlanner = self
-        planner.isServerSide = release.isServerSide
-        for name in Set((steps.map(\.manifest) + others).map(Self.kindName)) {
-            planner.kinds[name] = try await client.resourceKind(name[1], apiVersion: name[0])
+        self.steps = steps
+        for name in Set((steps.map(\.manifest) + rollbackHooks).map(Self.kindName)) {
+            kinds[name] = try await client.resourceKind(name[1], apiVersion: name[0])
         }
-        let writes: [ObjectWrite] = try await steps.mapConcurrently(planner.write(for:)).compactMap(\.self).filter {
+    }
+
+    /// Those that change something.
+    func writes() async throws -> [ObjectWrite] {
+        let writes: [ObjectWrite] = try await steps.mapConcurrently(write(for:)).compactMap(\.self).filter {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
         guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
-        // A rollback also creates those that are gone already, such as a Job after its time to live.
-        let deleted: [JSONValue] = steps.compactMap { step in
-            guard command == .upgrade, case .delete(let manifest) = step,
-                manifest[path: "metadata", "annotations", "helm.sh/resource-policy"] != "keep"
-            else { return nil }
-            return manifest
+        return writes
+    }
+
+    /// What the rollback does besides taking the writes back. It runs hooks of its own, and it restores the earlier manifests,
+    /// from which the present objects can differ.
+    func rollback(after writes: [ObjectWrite]) async throws -> [ObjectWrite] {
+        let undone: [HelmStep] =
+            rollbackHooks.map(HelmStep.hook) + (command == .upgrade ? steps : []).filter { !$0.isHook }
+        return try await undone.mapConcurrently(rollback(of:)).compactMap(\.self).filter { other in
+            !other.isEmpty
+                && !writes.contains { $0.target == other.target && ($0.marks == other.marks || other.reverses($0)) }
         }
-        let creations: [ObjectWrite?] = try await (others + deleted).mapConcurrently(planner.creation(inRollback:))
-        let unseen: [ObjectWrite] = creations.compactMap(\.self).filter { creation in
-            !writes.contains { $0.target == creation.target && ($0.marks == creation.marks || creation.reverses($0)) }
+    }
+
+    /// Nil if the API server rejects it, because the upgrade may be what repairs the object.
+    private func rollback(of step: HelmStep) async throws -> ObjectWrite? {
+        do {
+            switch step {
+            case .hook(let manifest): return try await creation(inRollback: manifest)
+            // Also if it is gone already, like a Job after its time to live.
+            case .delete(let manifest): return manifest.isKeptByHelm ? nil : try await creation(inRollback: manifest)
+            case .apply(let manifest, let earlier):
+                // A plan has no values of a Secret, so it could not show how they differ.
+                guard let earlier, earlier != manifest, manifest["kind"] != "Secret" else { return nil }
+                return try await write(of: earlier, after: manifest)
+            }
+        } catch let status as Status where (400..<429).contains(status.code) {
+            return nil
         }
-        return Prediction(writes: writes, rollback: unseen)
     }
 
     private static func kindName(of manifest: JSONValue) -> [String] {
@@ -78,7 +94,7 @@ struct HelmPlanner: Sendable {
 
     /// The manifest with which Helm compares the new one, that of the last attempt if it has failed, and the hooks that
     /// run if this command fails.
-    private func manifests(before command: HelmRelease.Command, of release: HelmRelease) async throws -> (
+    private func manifests(before release: HelmRelease) async throws -> (
         compared: [HelmDocument], failed: [HelmDocument]?, rollbackHooks: [HelmDocument]
     ) {
         guard command == .upgrade || command == .rollback else {
@@ -127,22 +143,17 @@ struct HelmPlanner: Sendable {
         return ObjectWrite(from: nil, to: result.merging(patch: ["metadata": ["name": .string(reference.key.name)]]))
     }
 
-    /// Nil if the API server rejects it, because the upgrade may be what repairs the object.
     private func creation(inRollback manifest: JSONValue) async throws -> ObjectWrite? {
-        do {
-            do { return try await creation(of: manifest) } catch let status as Status
-                where (400..<429).contains(status.code)
-            {
-                // The present object can hold the port, the host name or the quota that its copy would need.
-                guard case .found(let reference, let live?) = try await place(of: manifest) else { return nil }
-                let version: JSONValue = live[path: "metadata", "resourceVersion"] ?? .null
-                let object: JSONValue = manifest.merging(patch: ["metadata": ["resourceVersion": version]])
-                return ObjectWrite(
-                    from: nil,
-                    to: try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) })
-            }
-        } catch let status as Status where (400..<429).contains(status.code) {
-            return nil
+        do { return try await creation(of: manifest) } catch let status as Status
+            where (400..<429).contains(status.code)
+        {
+            // The present object can hold the port, the host name or the quota that its copy would need.
+            guard case .found(let reference, let live?) = try await place(of: manifest) else { return nil }
+            let version: JSONValue = live[path: "metadata", "resourceVersion"] ?? .null
+            let object: JSONValue = manifest.merging(patch: ["metadata": ["resourceVersion": version]])
+            return ObjectWrite(
+                from: nil,
+                to: try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) })
         }
     }
 
@@ -213,10 +224,7 @@ struct HelmPlanner: Sendable {
         case .closed: live = Self.stored(manifest)
         case .found(_, let found): live = found
         }
-        let isKept: Bool = [live, manifest].contains {
-            $0?[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep"
-        }
-        return isKept ? nil : live.map { ObjectWrite(deleting: $0) }
+        return manifest.isKeptByHelm || live?.isKeptByHelm == true ? nil : live.map { ObjectWrite(deleting: $0) }
     }
 
     /// A Secret, service account, Role or RoleBinding with what the API server adds to it, and without what it drops.
@@ -260,6 +268,10 @@ struct HelmPlanner: Sendable {
         }
         return object
     }
+}
+
+extension JSONValue {
+    fileprivate var isKeptByHelm: Bool { self[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep" }
 }
 
 extension Array where Element: Sendable {

@@ -18,6 +18,8 @@ enum HelmStep: Sendable {
         }
     }
 
+    var isHook: Bool { if case .hook = self { true } else { false } }
+
     /// Compares two manifests, first as text.
     ///
     /// - Parameter failed: of a later revision than `before`, which the cluster may have in part.

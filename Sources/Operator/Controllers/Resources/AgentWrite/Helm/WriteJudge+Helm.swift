@@ -27,9 +27,8 @@ extension WriteJudge {
         }
         context.recentRequests.forgetStop(of: write.review.user, in: write.namespace)
         do {
-            if let refusal = try await refusal(of: try await plan(command, of: write), command, sentWith: write) {
-                return refusal
-            }
+            let (whole, planner) = try await plan(command, of: write)
+            if let refusal = try await refusal(of: whole, by: planner, sentWith: write) { return refusal }
         } catch let gap as HelmGap {
             verdict.advice = ["Interlock judges this release one object at a time: \(gap.message)"]
         }
@@ -42,7 +41,7 @@ extension WriteJudge {
 
     private func refusal(toDeleteRecord write: AgentWrite) async throws -> WriteVerdict? {
         let left: [ObjectWrite]
-        do { left = try await plan(.uninstall, of: write).parts } catch is HelmGap { return nil }
+        do { left = try await plan(.uninstall, of: write).whole.parts } catch is HelmGap { return nil }
         guard left.contains(where: { $0.stored?[path: "metadata", "uid"] != nil }) else { return nil }
         return WriteVerdict(
             .denied,
@@ -51,41 +50,44 @@ extension WriteJudge {
     }
 
     /// The record as the request for the writes that it announces. Throws a `HelmGap` past a limit.
-    private func plan(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
+    private func plan(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> (
+        whole: AgentWrite, planner: HelmPlanner
+    ) {
+        try await planning(record) {
+            let release = try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:])
+            let planner = try await HelmPlanner(command, of: release, in: record.namespace, context)
+            let title: String = command.objective(for: record.release.name)
+            return (try await request(for: try await planner.writes(), titled: title, sentWith: record), planner)
+        }
+    }
+
+    /// Runs a part of a plan when its namespace has its turn, within the time that the record has left.
+    private func planning<Value: Sendable>(_ record: AgentWrite, _ work: @escaping @Sendable () async throws -> Value)
+        async throws -> Value
+    {
         let late = HelmGap("it could not be planned within \(Self.planningTime.components.seconds) seconds")
-        return try await withThrowingTaskGroup(of: AgentWrite.self) { group in
+        let timeLeft: Duration = Self.planningTime - (context.now() - record.arrivedAt)
+        return try await withThrowingTaskGroup(of: Value.self) { group in
             group.addTask {
                 while !context.helmCommands.beginPlan(in: record.namespace) {
                     try await clock.sleep(for: .milliseconds(20))
                 }
                 defer { context.helmCommands.endPlan(in: record.namespace) }
-                return try await planInTurn(command, of: record)
+                do { return try await work() } catch let status as Status where status.isMissingRight {
+                    throw HelmGap(
+                        "the controller lacks a permission; apply the output of interlock agent onboard --helm again")
+                } catch let status as Status where (400..<429).contains(status.code) {
+                    throw HelmGap("the API server rejects a dry run of one of its objects")
+                }
             }
             group.addTask {
-                try await clock.sleep(for: Self.planningTime)
+                try await clock.sleep(for: timeLeft)
                 throw late
             }
             defer { group.cancelAll() }
-            guard let whole = try await group.next() else { throw late }
-            return whole
+            guard let value = try await group.next() else { throw late }
+            return value
         }
-    }
-
-    private func planInTurn(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> AgentWrite {
-        let planner = HelmPlanner(context, namespace: record.namespace)
-        let prediction: HelmPlanner.Prediction
-        do {
-            prediction = try await planner.prediction(
-                of: command, try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:]))
-        } catch let status as Status where status.isMissingRight {
-            throw HelmGap("the controller lacks a permission; apply the output of interlock agent onboard --helm again")
-        } catch let status as Status where (400..<429).contains(status.code) {
-            throw HelmGap("the API server rejects a dry run of one of its objects")
-        }
-        let title: String = command.objective(for: record.release.name)
-        var whole: AgentWrite = try await request(for: prediction.writes, titled: title, sentWith: record)
-        whole.rollback = prediction.rollback
-        return whole
     }
 
     private func request(
@@ -109,7 +111,7 @@ extension WriteJudge {
     }
 
     /// Nil if all writes would pass: by the policies, as the steps of an admitted task, or as its way back.
-    private func refusal(of whole: AgentWrite, _ command: HelmRelease.Command, sentWith record: AgentWrite) async throws
+    private func refusal(of whole: AgentWrite, by planner: HelmPlanner, sentWith record: AgentWrite) async throws
         -> WriteVerdict?
     {
         let writes: [ObjectWrite] = whole.parts
@@ -129,10 +131,10 @@ extension WriteJudge {
             return nil
         }
         if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            let extended: AgentWrite? = try await withRollback(whole, sentWith: record)
+            let extended: AgentWrite? = try await withRollback(whole, by: planner, sentWith: record)
             if extended == nil {
                 verdict.advice.append(
-                    "The request omits what only its rollback creates, because a policy or a limit would refuse that."
+                    "The request omits what only its rollback does, because a policy or a limit does not allow that."
                 )
             }
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
@@ -142,7 +144,7 @@ extension WriteJudge {
                 "Helm writes a workload and its autoscaler separately, so limits count the larger pods with the higher maximum. Lower one of them in an earlier upgrade."
             )
         }
-        if command == .uninstall {
+        if planner.command == .uninstall {
             // Helm ignores the refusal of this record and prints none, but it does print warnings.
             verdict.repeatsAsWarnings = true
             context.recentRequests.stop(
@@ -154,14 +156,21 @@ extension WriteJudge {
         return verdict
     }
 
-    /// The request with the creations of its rollback, which the approval can cover only if it shows them.
+    /// The request with the writes that only its rollback makes, which the approval can cover only if it shows them.
     ///
     /// They may never happen, so they neither cause a request, nor get it denied. Nil if they would.
-    private func withRollback(_ whole: AgentWrite, sentWith record: AgentWrite) async throws -> AgentWrite? {
-        guard !whole.rollback.isEmpty else { return whole }
-        guard whole.parts.count + whole.rollback.count <= RequestedWrite.maximumInTask else { return nil }
+    private func withRollback(_ whole: AgentWrite, by planner: HelmPlanner, sentWith record: AgentWrite) async throws
+        -> AgentWrite?
+    {
+        let rollback: [ObjectWrite]
+        do { rollback = try await planning(record) { try await planner.rollback(after: whole.parts) } } catch is HelmGap
+        {
+            return nil
+        }
+        guard !rollback.isEmpty else { return whole }
+        guard whole.parts.count + rollback.count <= RequestedWrite.maximumInTask else { return nil }
         let extended: AgentWrite = try await request(
-            for: whole.parts, rollback: whole.rollback, titled: whole.task.spec.objective, sentWith: record)
+            for: whole.parts, rollback: rollback, titled: whole.task.spec.objective, sentWith: record)
         return preview(extended).outcome == .approvalNeeded ? extended : nil
     }
 

@@ -74,9 +74,15 @@ extension WriteJudge {
             if requested.createsHook, deletesHook { return true }
             let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
-            return objectives.contains(task.spec.objective)
-                && (task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
-                    || part.reverses(requested, admitted: admitted, isAutoscaled: change.mostReplicas != nil))
+            guard objectives.contains(task.spec.objective) else { return false }
+            let isAutoscaled: Bool = change.mostReplicas != nil
+            let restoration: String? =
+                task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
+            let isRestored: Bool =
+                task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
+            return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
+                || part.reverses(requested, admitted: admitted, isAutoscaled: isAutoscaled)
+                || (isRestored && part.follows(requested, admitted: admitted, isAutoscaled: isAutoscaled))
         }
     }
 
