@@ -76,6 +76,25 @@ class RollbackStory(GrantStory):
         require(spec == server["spec"], f"{self.status(self.task)['message']}: {spec}")
         self.note = "the spec is as it was"
 
+    def blue_green(self):
+        """The agent may take its own pods out of its own Service, so that is no reason to roll back."""
+        self.begin(gpus=2)
+        blue, green = (self.workload("Deployment", name, size=1) for name in ("blue", "green"))
+        self.passes(blue)
+        until("blue is ready", lambda: self.status(blue).get("readyReplicas"))
+        spec = {"selector": blue["spec"]["selector"]["matchLabels"], "ports": [{"port": 80}]}
+        service = self.passes(make("Service", "model", self.name, spec=spec))
+        selector = green["spec"]["selector"]["matchLabels"]
+        changes = [
+            {"name": "start", "target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "green"}},
+            {"name": "switch", "target": {"apiVersion": "v1", "kind": "Service", "name": "model"}},
+        ]
+        changes[0]["spec"], changes[1]["spec"] = green["spec"], {"selector": selector}
+        task = self.request("switch", changes=changes, onFailure="Rollback")
+        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "RolledBack", "Failed"), every=1)
+        require(self.admin.get(service)["spec"]["selector"] == selector, self.status(task)["message"])
+        self.note = "the Service has switched"
+
     def surging_rollback(self):
         self.begin(gpus=3)
         self.ready_pods(2, grace=1)

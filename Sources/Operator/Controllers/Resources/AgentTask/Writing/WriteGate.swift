@@ -92,6 +92,10 @@ struct WriteGate: Sendable {
         let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
         var request: ChangeRequest = admission.request(of: task, for: changes)
         request.agent = agent
+        // The plan shows no loss that its grant allows, also not for a Service or a ConfigMap, which has no lease.
+        if let grant = plan.changes.first(where: { $0.name == changes.first?.name })?.grant {
+            request.grantChoice = .named(grant)
+        }
         for index in request.changes.indices {
             request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
         }
