@@ -87,8 +87,11 @@ extension PlanSummary {
         }
         // The writes of one command have no objective that would say what else it does.
         if (1...3).contains(others.count), plan.changes[first].verb != nil {
-            rest +=
-                " (\(others.map { "\(plan.changes[$0].kind.name) \(plan.changes[$0].target)" }.joined(separator: ", ")))"
+            let titles: [String] = others.map { index in
+                let change: PlannedChange = plan.changes[index]
+                return "\(change.kind.name) \(change.target)" + (change.isOnlyInRollback ? " in a rollback" : "")
+            }
+            rest += " (\(titles.joined(separator: ", ")))"
         }
         let words = explanation.changes[first]
         let place = namespace.isEmpty ? "" : " in \(namespace)"

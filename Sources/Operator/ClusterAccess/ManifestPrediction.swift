@@ -5,17 +5,27 @@ import JSON
 package enum ManifestPrediction {
     package typealias DryRun = (JSONValue) async throws -> JSONValue
 
-    /// - Parameter earlier: the manifest that was applied last; nil if it is unknown, or the object does not exist.
-    package static func result(of manifest: JSONValue, after earlier: JSONValue?, apply: DryRun, replace: DryRun)
-        async throws -> JSONValue
-    {
+    /// - Parameters:
+    ///   - earlier: the manifest whose other fields the tool removes; nil if it leaves that to a server-side apply.
+    ///   - live: the object; nil if it does not exist.
+    package static func result(
+        of manifest: JSONValue, after earlier: JSONValue?, on live: JSONValue?, apply: DryRun, replace: DryRun
+    ) async throws -> JSONValue {
         // A controller can write the status at any moment, which must not look like a part of the write.
         let withoutStatus: JSONValue = manifest["status"] == nil ? ["status": .null] : [:]
-        let result: JSONValue = try await apply(manifest)
-        guard let earlier else { return result.merging(patch: withoutStatus) }
-        let pruned: JSONValue = result.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
+        guard let earlier, let live else { return try await apply(manifest).merging(patch: withoutStatus) }
+        func pruned(_ object: JSONValue) -> JSONValue {
+            object.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
+        }
+        let result: JSONValue
+        do { result = try await apply(manifest) } catch let rejection {
+            // The new fields can be invalid beside the old ones, such as a second port with the same name.
+            let merged: JSONValue = pruned(live).applying(manifest)
+            do { return try await replace(merged).merging(patch: withoutStatus) } catch { throw rejection }
+        }
         // The API server sets the defaults of the removed fields again.
-        return (pruned == result ? result : try await replace(pruned)).merging(patch: withoutStatus)
+        let rest: JSONValue = pruned(result)
+        return (rest == result ? result : try await replace(rest)).merging(patch: withoutStatus)
     }
 }
 
@@ -39,14 +49,41 @@ extension JSONValue {
             return .object(members)
         }
         guard let elements = arrayValue, let earlier = earlier.arrayValue, let new = new.arrayValue,
-            let key = ["mountPath", "containerPort", "port", "name"].first(where: { key in
-                (elements + earlier + new).allSatisfy { $0[key] != nil }
-            })
+            let key = Self.mergeKey(of: elements + earlier + new)
         else { return self }
         return .array(
             elements.compactMap { element in
                 guard let old = earlier.first(where: { $0[key] == element[key] }) else { return element }
                 return new.first { $0[key] == element[key] }.map { element.removingFields(of: old, missingIn: $0) }
             })
+    }
+
+    /// This object with the fields of a manifest, as a strategic merge patch adds them.
+    fileprivate func applying(_ manifest: JSONValue) -> JSONValue {
+        if var members = objectValue, let new = manifest.objectValue {
+            for (key, value) in new { members[key] = value.isNull ? nil : members[key]?.applying(value) ?? value }
+            // A strategy keeps only the fields that the manifest names.
+            if new["type"] == "Recreate" { members["rollingUpdate"] = new["rollingUpdate"] }
+            return .object(members)
+        }
+        guard let elements = arrayValue, let new = manifest.arrayValue, let key = Self.mergeKey(of: elements + new)
+        else { return manifest }
+        let named: [JSONValue] = new.map { value in elements.first { $0[key] == value[key] }?.applying(value) ?? value }
+        return .array(named + elements.filter { element in !new.contains { $0[key] == element[key] } })
+    }
+
+    /// This manifest without the fields that an object has with the same value.
+    package func withoutFields(equalIn object: JSONValue?) -> JSONValue {
+        guard let members = objectValue else { return self }
+        return .object(
+            JSONObject(
+                members.filter { $0.value != object?[$0.key] }.map {
+                    ($0.key, $0.value.withoutFields(equalIn: object?[$0.key]))
+                }))
+    }
+
+    /// The field by which Kubernetes matches the elements of a list; nil if it replaces the list.
+    private static func mergeKey(of elements: [JSONValue]) -> String? {
+        ["mountPath", "containerPort", "port", "name"].first { key in elements.allSatisfy { $0[key] != nil } }
     }
 }

@@ -86,8 +86,8 @@ class ChartStory(ReleaseStory):
         super().__init__(world, name, plot)
         self.tell = getattr(self, plot.kind.replace("-", "_"))
 
-    def install_under_limit(self, gpus):
-        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+    def install_under_limit(self, gpus, *options):
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait", *options)
         policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": gpus}}})
         until("the limit is in force", lambda: self.status(policy).get("observedGeneration") == 2)
 
@@ -287,7 +287,7 @@ class ChartStory(ReleaseStory):
         )
         del server["spec"]["replicas"]
         self.save(server, budget, scaler)
-        self.install_under_limit(4)
+        self.install_under_limit(4, "--server-side=false")
         until("the autoscaler has raised it", lambda: self.status(server).get("readyReplicas") == 3)
         server["spec"]["replicas"] = 3
         server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
@@ -313,6 +313,47 @@ class ChartStory(ReleaseStory):
         until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
         cost = task["status"]["plan"]["cost"]
         require(cost["hourlyAfter"] == cost["hourlyBefore"], f"the plan counts on the rollback's saving: {cost}")
+
+    def changed_port(self):
+        """A client-side patch removes the old port, beside which the new one would be invalid."""
+        service = make("Service", "web", self.name, spec={"ports": [{"name": "http", "port": 80}]})
+        server = self.workload("Deployment", "a", 1, 0)
+        self.save(server, service)
+        self.install_under_limit(4, "--server-side=false")
+        service["spec"]["ports"][0]["port"], server["spec"]["strategy"] = 8080, {"type": "Recreate"}
+        self.save(server, service, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
+    def scaled_by_hand(self):
+        """A server-side apply keeps the replicas that a person has set, although the chart drops them."""
+        server = self.workload("Deployment", "a", 2, 0)
+        self.save(server)
+        self.install_under_limit(4)
+        run("kubectl", "scale", "deployment/a", "--replicas=3", "-n", self.name)
+        del server["spec"]["replicas"]
+        server["spec"]["template"]["spec"]["containers"][0].update(command=["serve"], image="example.com/model:2-bad")
+        self.save(server, self.scaler_of("a", 6, least=3), self.hook)
+        upgrade = "upgrade", "web", self.chart, "--force-conflicts", "--atomic", "--timeout", "20s"
+        self.expect("has been rolled back", *upgrade)
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        paths = [operation["path"] for operation in task["spec"]["writes"][0]["patch"]]
+        require("/spec/replicas" not in paths, f"the request changes {paths}")
+
+    def adopted_objects(self):
+        """The rollback deletes what the upgrade has adopted, so the approver must see that."""
+        self.save(self.web)
+        self.install_under_limit(4)
+        same, changed = (self.workload("Deployment", name, 1, 0) for name in ("same", "changed"))
+        for item in same, changed:
+            self.person.create(item)
+        for item in self.web, changed:
+            item["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, same, changed, self.hook)
+        options = "--take-ownership", "--force-conflicts", "--atomic", "--timeout", "20s"
+        self.expect("has been rolled back", "upgrade", "web", self.chart, *options)
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        deleted = {write["target"]["name"] for write in task["spec"]["writes"] if write["verb"] == "Delete"}
+        require(deleted == {"same", "changed"}, f"the request deletes {deleted}")
 
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))

@@ -9,7 +9,22 @@ struct ManifestPredictionTests {
     func changingStatus() async throws {
         let manifest: JSONValue = ["apiVersion": "apps/v1", "kind": "Deployment", "spec": ["replicas": 2]]
         let result = try await ManifestPrediction.result(
-            of: manifest, after: manifest, apply: { $0.merging(patch: ["status": ["replicas": 2]]) }, replace: { $0 })
+            of: manifest, after: manifest, on: manifest, apply: { $0.merging(patch: ["status": ["replicas": 2]]) },
+            replace: { $0 })
         #expect(ObjectWrite(from: manifest.merging(patch: ["status": ["replicas": 1]]), to: result).isEmpty)
+    }
+
+    @Test("a port that replaces one of the same name is predicted, although the API server rejects both together")
+    func replacedPort() async throws {
+        struct DuplicateName: Error {}
+        func service(_ ports: JSONValue...) -> JSONValue {
+            ["metadata": ["name": "web"], "spec": ["ports": .array(ports)]]
+        }
+        let (old, new): (JSONValue, JSONValue) = (["name": "http", "port": 80], ["name": "http", "port": 8080])
+        let foreign: JSONValue = ["name": "metrics", "port": 9090]
+        let result = try await ManifestPrediction.result(
+            of: service(new), after: service(old), on: service(old, foreign), apply: { _ in throw DuplicateName() },
+            replace: { $0 })
+        #expect(result == service(new, foreign))
     }
 }

@@ -21,7 +21,7 @@ extension ClusterSession {
             let (kind, key) = try await place(of: manifest)
             let live = try await find(kind, namespace: key.namespace, name: key.name)
             let earlier = live.flatMap { previous.objects.first(where: manifest.isSameObject) ?? $0.lastApplied }
-            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: earlier) {
+            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: earlier, on: live) {
                 try await client.apply(
                     kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), fieldManager: manager,
                     force: true, dryRun: true)

@@ -9,7 +9,7 @@ package enum HelmRollback {
     package static let writePrefix: String = "only-in-rollback-"
 
     fileprivate static func includes(_ verb: WriteVerb?, named name: String) -> Bool {
-        (verb == .create || verb == .update) && name.hasPrefix(writePrefix)
+        [.create, .update, .delete].contains(verb) && name.hasPrefix(writePrefix)
     }
 }
 

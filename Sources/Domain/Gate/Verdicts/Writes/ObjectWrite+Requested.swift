@@ -112,7 +112,9 @@ extension ObjectWrite {
             admitted.after = ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: target.kind))
             admitted.spec = before[path: "spec", "replicas"].map { ["replicas": $0] }
         }
-        if requested.isOnlyInRollback { admitted.spec = after?[path: "spec", "replicas"].map { ["replicas": $0] } }
+        if requested.isOnlyInRollback, verb == .update {
+            admitted.spec = after?[path: "spec", "replicas"].map { ["replicas": $0] }
+        }
         return admitted
     }
 
@@ -206,8 +208,9 @@ extension ObjectWrite {
         return Self.progress(of: write, admitted: admitted, live: live) == .written
     }
 
-    /// Whether it is an update that leaves its target as the admitted write of a rollback would.
+    /// Whether it leaves its target as the admitted write of a rollback would.
     package func hasResult(of admitted: AdmittedTarget) -> Bool {
+        if admitted.operation == .delete { return verb == .delete && after == nil }
         guard verb == .update, let before, let after,
             WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
         else { return false }

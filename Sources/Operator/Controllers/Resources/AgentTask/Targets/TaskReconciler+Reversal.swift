@@ -16,7 +16,7 @@ extension TaskReconciler {
     func watchForReversal(of task: AgentTask, _ status: AgentTaskStatus, now: Timestamp) async throws -> Update {
         var update = Update(status: status)
         let changes = (status.plan?.changes ?? []).filter { change in
-            change.owners.contains { $0.object == nil && $0.restores != .unknown }
+            !change.isOnlyInRollback && change.owners.contains { $0.object == nil && $0.restores != .unknown }
         }
         guard !changes.isEmpty, status.conditions[ConditionType.reverted] == nil,
             let ended = status.session?.lastProgressAt, now - ended < Self.reversalWindow

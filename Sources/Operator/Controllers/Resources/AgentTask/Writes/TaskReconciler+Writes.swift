@@ -63,11 +63,10 @@ extension TaskReconciler {
             return Update(status: status, outcome: .after(isWatched || phase == .waiting ? .seconds(1) : .seconds(15)))
         }
         let missed = status.steps.filter { $0.phase != .done }.compactMap(\.message)
-        let rest: String = status.steps.allSatisfy { $0.phase == .done } ? "" : " except those of a rollback"
         status.enter(
             missed.isEmpty ? .succeeded : .failed,
             message: missed.isEmpty
-                ? "the requester has made all writes\(rest)" : missed.prefix(3).joined(separator: "; "),
+                ? "the requester has made all writes" : missed.prefix(3).joined(separator: "; "),
             generation: generation, at: now)
         return Update(status: status, outcome: .done)
     }
@@ -76,9 +75,10 @@ extension TaskReconciler {
 extension AgentTaskStatus {
     /// The message of an admitted task whose requester has not made all its writes.
     func waitingForWrites(of agent: String, at now: Timestamp) -> String {
-        let open = steps.filter { $0.phase == .pending || $0.phase == .waiting }
+        let awaited: [StepStatus] = steps.filter { !$0.name.hasPrefix(HelmRollback.writePrefix) }
+        let open = awaited.filter { $0.phase == .pending || $0.phase == .waiting }
         let end = ((admission?.at ?? now) + WriteMachine.timeout.duration).withoutFraction
-        let writes = steps.count == 1 ? "its write" : "\(open.count) of its \(steps.count) writes"
+        let writes = awaited.count == 1 ? "its write" : "\(open.count) of its \(awaited.count) writes"
         let note = open.compactMap(\.message).first.map { "; \($0)" } ?? ""
         return
             "admitted; waiting until \(end) for agent \(agent) to make \(writes), which Interlock does not make itself\(note)"

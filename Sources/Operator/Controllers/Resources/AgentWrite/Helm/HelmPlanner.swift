@@ -23,6 +23,8 @@ struct HelmPlanner: Sendable {
     private let namespace: String
     private let isServerSide: Bool
 
+    /// Whether the revision before it was applied on the server too, which then knows the fields to remove.
+    private var wasServerSide: Bool = false
     private var steps: [HelmStep] = []
     /// Those that run only if the command fails.
     private var rollbackHooks: [JSONValue] = []
@@ -64,7 +66,8 @@ struct HelmPlanner: Sendable {
     /// from which the present objects can differ.
     func rollback(after writes: [ObjectWrite]) async throws -> [ObjectWrite] {
         let undone: [HelmStep] =
-            rollbackHooks.map(HelmStep.hook) + (command == .upgrade ? steps : []).filter { !$0.isHook }
+            rollbackHooks.map(HelmStep.hook)
+            + ([.install, .upgrade].contains(command) ? steps : []).filter { !$0.isHook }
         return try await undone.mapConcurrently(rollback(of:)).compactMap(\.self).filter { other in
             !other.isEmpty
                 && !writes.contains { $0.target == other.target && ($0.marks == other.marks || other.reverses($0)) }
@@ -78,10 +81,12 @@ struct HelmPlanner: Sendable {
             case .hook(let manifest): return try await creation(inRollback: manifest)
             // Also if it is gone already, like a Job after its time to live.
             case .delete(let manifest): return manifest.isKeptByHelm ? nil : try await creation(inRollback: manifest)
-            case .apply(let manifest, let earlier):
+            // Also if the command only adopts the object.
+            case .apply(let manifest, nil): return try await deletion(of: manifest)
+            case .apply(let manifest, let earlier?):
                 // A plan has no values of a Secret, so it could not show how they differ.
-                guard let earlier, earlier != manifest, manifest["kind"] != "Secret" else { return nil }
-                return try await write(of: earlier, after: manifest)
+                guard earlier != manifest, manifest["kind"] != "Secret" else { return nil }
+                return try await write(of: earlier, after: manifest, isApplied: false)
             }
         } catch let status as Status where (400..<429).contains(status.code) {
             return nil
@@ -94,7 +99,7 @@ struct HelmPlanner: Sendable {
 
     /// The manifest with which Helm compares the new one, that of the last attempt if it has failed, and the hooks that
     /// run if this command fails.
-    private func manifests(before release: HelmRelease) async throws -> (
+    private mutating func manifests(before release: HelmRelease) async throws -> (
         compared: [HelmDocument], failed: [HelmDocument]?, rollbackHooks: [HelmDocument]
     ) {
         guard command == .upgrade || command == .rollback else {
@@ -106,13 +111,16 @@ struct HelmPlanner: Sendable {
             let key = ObjectKey(
                 namespace: namespace, name: HelmRelease.secretName(of: release.name, revision: revision))
             guard let secret = try await client.get(ResourceReference(kind: .secret, key: key)) else { continue }
-            guard secret[path: "metadata", "labels", "status"] == "deployed" else {
-                latest = try latest ?? HelmRelease(secret: secret).documents
+            let isDeployed: Bool = secret[path: "metadata", "labels", "status"] == "deployed"
+            guard isDeployed || latest == nil else { continue }
+            let found = try HelmRelease(secret: secret)
+            wasServerSide = found.isServerSide && (wasServerSide || latest == nil)
+            guard isDeployed else {
+                latest = found.documents
                 continue
             }
-            let deployed = try HelmRelease(secret: secret)
-            if command == .rollback, let latest { return (latest, deployed.documents, []) }
-            return (deployed.documents, latest, command == .upgrade ? deployed.hookDocuments(of: .rollback) : [])
+            if command == .rollback, let latest { return (latest, found.documents, []) }
+            return (found.documents, latest, command == .upgrade ? found.hookDocuments(of: .rollback) : [])
         }
         // Nothing was ever deployed, so any object can be missing.
         return (latest ?? [], [], [])
@@ -188,7 +196,10 @@ struct HelmPlanner: Sendable {
         }
     }
 
-    private func write(of manifest: JSONValue, after earlier: JSONValue?) async throws -> ObjectWrite? {
+    /// - Parameter isApplied: whether Helm has applied `earlier` already.
+    private func write(of manifest: JSONValue, after earlier: JSONValue?, isApplied: Bool = true) async throws
+        -> ObjectWrite?
+    {
         let manifest: JSONValue = manifest.merging(patch: ["status": .null])
         let kind: TargetKind = ChangeTarget(ofManifest: manifest).kind
         switch try await place(of: manifest) {
@@ -202,13 +213,15 @@ struct HelmPlanner: Sendable {
             // Kubernetes moves `stringData` to `data`, so a key that leaves it stays in the Secret.
             let result: JSONValue = try await ManifestPrediction.result(
                 of: wanted,
-                after: live == nil ? nil : earlier.map { Self.stored($0.merging(patch: ["stringData": .null])) },
+                after: earlier.map { Self.stored($0.merging(patch: ["stringData": .null])) }, on: live,
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):
-            let result: JSONValue = try await ManifestPrediction.result(
-                of: manifest, after: live == nil ? nil : earlier
-            ) {
+            // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
+            let removed: JSONValue? =
+                !isServerSide || (isApplied && !wasServerSide)
+                ? earlier : isApplied ? nil : earlier?.withoutFields(equalIn: live)
+            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: removed, on: live) {
                 try await dryRun(reference, $0)
             } replace: { object in
                 try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
