@@ -58,6 +58,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range")},
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook", "budgeted-autoscaler", "hotfix")},
     **{name: Plot("chart", name) for name in ("changed-port", "scaled-by-hand", "adopted-objects")},
+    **{name: Plot("chart", name) for name in ("node-ports", "added-variable", "applied-variable")},
     **{name: Plot("chart", name) for name in ("slow-rollback", "wide-range", "late-hook", "hanging-hook")},
     **{name: Plot("chart", name) for name in ("enabled-autoscaler", "disabled-autoscaler", "early-hook")},
     **{name: Plot("chart", name) for name in ("twice-run-hook", "dropped-objects", "cleanup-hooks")},

@@ -355,6 +355,45 @@ class ChartStory(ReleaseStory):
         deleted = {write["target"]["name"] for write in task["spec"]["writes"] if write["verb"] == "Delete"}
         require(deleted == {"same", "changed"}, f"the request deletes {deleted}")
 
+    def node_ports(self):
+        """The API server allocates other node ports in each attempt."""
+        ports = [{"name": "http", "port": 80}]
+        opened, closed, chosen = (make("Service", name, self.name, spec={"ports": ports}) for name in "abc")
+        closed["spec"]["type"] = "NodePort"
+        self.save(self.web, opened, closed, chosen)
+        self.install_under_limit(4)
+        opened["spec"]["type"], closed["spec"]["type"] = "NodePort", "ClusterIP"
+        chosen["spec"] = {"type": "NodePort", "ports": [ports[0] | {"nodePort": 30086}]}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, opened, closed, chosen, self.hook)
+        self.expect_warning("nodePort: 30086")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        patch = {"spec": {"type": "LoadBalancer", "externalTrafficPolicy": "Local"}}
+        self.admit(make("AgentTask", self.refused(lambda: self.agent.patch(opened, patch), "interlock wait"), self.name))
+        patiently(lambda: self.agent.patch(opened, patch))
+        self.expect_success()
+
+    def expect_success(self):
+        for task in self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]:
+            until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
+
+    def added_variable(self, method="--server-side=false"):
+        """Each way to merge puts a person's variable at another place in the list."""
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        container["env"] = [{"name": name, "value": "1"} for name in ("PW", "OLD", "Z")]
+        self.save(self.web)
+        self.install_under_limit(4, method)
+        run("kubectl", "set", "env", "deployment/" + self.web["metadata"]["name"], "DEBUG=1", "-n", self.name)
+        secret = {"name": "PW", "valueFrom": {"secretKeyRef": {"name": "db", "key": "password"}}}
+        container["env"] = [{"name": "NEW", "value": "1"}, container["env"][2], secret, {"name": "URL", "value": "$(NEW)"}]
+        container["image"] += "-bad"
+        self.save(self.web, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        self.expect_success()
+
+    def applied_variable(self):
+        self.added_variable("--server-side=true")
+
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))
 
@@ -427,8 +466,7 @@ class ChartStory(ReleaseStory):
         for step in (3, 1, 2), (4, 1, 2), (2, 2, 2):
             save(*step)
             self.expect("STATUS: deployed", "upgrade", "web", self.chart)
-        for task in self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]:
-            until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
+        self.expect_success()
 
     def many_roles(self):
         self.save(self.hook, *(make("Role", f"r{number}", self.name, rules=self.role["rules"]) for number in range(48)))

@@ -29,7 +29,7 @@ extension ClusterSession {
                 try await client.update(
                     kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), dryRun: true)
             }
-            writes.append(ObjectWrite(from: live, to: result))
+            writes.append(ObjectWrite(from: live, to: result).inEarlierOrder)
         }
         for manifest in previous.objects where !manifests.objects.contains(where: manifest.isSameObject) {
             let (kind, key) = try await place(of: manifest)

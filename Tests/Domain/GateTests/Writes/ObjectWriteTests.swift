@@ -52,6 +52,29 @@ struct ObjectWriteTests {
         #expect(reverses(served, by: service))
     }
 
+    private func web(_ names: String, replicas: Int = 2, valueOfB: JSONValue = "1") -> JSONValue {
+        let variables: [JSONValue] = names.map { ["name": .string(String($0)), "value": $0 == "B" ? valueOfB : "1"] }
+        return World.web(replicas: replicas, container: ["env": .array(variables)])
+    }
+
+    @Test("the order in which a merge leaves the variables makes no other write, unless one refers to another")
+    func mergedOrder() {
+        func isSame(_ first: String, _ second: String, valueOfB: JSONValue = "1") -> Bool {
+            let results = [first, second].map { ObjectWrite(from: web("AD"), to: web($0, valueOfB: valueOfB)) }
+            return results[0].inEarlierOrder == results[1].inEarlierOrder && results[0].marks == results[1].marks
+        }
+        #expect(isSame("ABD", "ADB") && isSame("ABD", "ADB", valueOfB: "$(A)"))
+        #expect(!isSame("ABD", "ADB", valueOfB: "$(D)"))
+    }
+
+    @Test("a new order alone replaces the pods, so neither an approved scale nor its way back includes it")
+    func deliberateOrder() {
+        let scale = ObjectWrite(from: web("AB"), to: web("AB", replicas: 4))
+        #expect(ObjectWrite(from: web("AB"), to: web("BA", replicas: 4)).inEarlierOrder != scale)
+        #expect(ObjectWrite(from: web("AB", replicas: 4), to: web("AB")).reverses(scale))
+        #expect(!ObjectWrite(from: web("AB", replicas: 4), to: web("BA")).reverses(scale))
+    }
+
     @Test("a patch cannot copy a value that its requester may not read")
     func copying() throws {
         var requested = World.restart().requested(named: "write")

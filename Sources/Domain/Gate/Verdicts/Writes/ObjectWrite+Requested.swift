@@ -121,10 +121,20 @@ extension ObjectWrite {
     /// Digests of the target before and after the write.
     package var marks: (before: String?, after: String?) {
         let scales = before?[path: "spec", "replicas"] != after?[path: "spec", "replicas"] && verb != .delete
-        return (
-            before.map { Self.mark(of: $0, withReplicas: scales) },
-            after.map { Self.mark(of: WrittenContent.setting(restartTime: nil, in: $0), withReplicas: scales) }
-        )
+        func mark(_ content: JSONValue) -> String { Self.mark(of: content, withReplicas: scales) }
+        let digest: (JSONValue) -> String =
+            verb == .update && !changesOnlyIncidentalValues ? { mark(IncidentalValues.comparable($0)) } : mark
+        return (before.map(digest), after.map { digest(WrittenContent.setting(restartTime: nil, in: $0)) })
+    }
+
+    private var changesOnlyIncidentalValues: Bool {
+        IncidentalValues.areOnlyChange(from: before ?? [:], to: after ?? [:])
+    }
+
+    /// A mark leaves out the incidental values, unless its write changes nothing else.
+    private static func isMarked(_ content: JSONValue, by mark: String?, withReplicas: Bool) -> Bool {
+        Self.mark(of: content, withReplicas: withReplicas) == mark
+            || Self.mark(of: IncidentalValues.comparable(content), withReplicas: withReplicas) == mark
     }
 
     private static func mark(of content: JSONValue, withReplicas: Bool) -> String {
@@ -154,9 +164,9 @@ extension ObjectWrite {
         let content =
             write.verb == .create ? WrittenContent.of(new: live, kind: kind) : WrittenContent.of(live, kind: kind)
         let scales = write.verb == .create || write.patch.contains { $0["path"] == "/spec/replicas" }
-        if mark(of: content, withReplicas: scales) == admitted.before { return .unchanged }
-        let result = mark(of: WrittenContent.setting(restartTime: nil, in: content), withReplicas: scales)
-        return write.verb != .delete && result == admitted.after ? .written : .changed
+        let result: JSONValue = WrittenContent.setting(restartTime: nil, in: content)
+        if isMarked(content, by: admitted.before, withReplicas: scales) { return .unchanged }
+        return write.verb != .delete && isMarked(result, by: admitted.after, withReplicas: scales) ? .written : .changed
     }
 }
 
@@ -182,7 +192,11 @@ extension ObjectWrite {
         // Interlock keeps nothing of a Secret's values, so it can only compare the keys.
         let isRewritten: Bool = target.kind == .secret && write.patch.contains { $0["path"] == "/spec/values" }
         if isRewritten { result["spec"]?["values"] = nil }
-        let isEarlier: Bool = Self.mark(of: result, withReplicas: scales) == admitted.before
+        // Otherwise a new order could restart the pods of a workload that the admitted write has only scaled.
+        let isEarlier: Bool =
+            changesOnlyIncidentalValues
+            ? Self.mark(of: result, withReplicas: scales) == admitted.before
+            : Self.isMarked(result, by: admitted.before, withReplicas: scales)
         switch (write.verb, verb) {
         case (.create, .delete):
             return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
@@ -211,11 +225,11 @@ extension ObjectWrite {
     /// Whether it leaves its target as the admitted write of a rollback would.
     package func hasResult(of admitted: AdmittedTarget) -> Bool {
         if admitted.operation == .delete { return verb == .delete && after == nil }
-        guard verb == .update, let before, let after,
+        guard verb == .update, !changesOnlyIncidentalValues, let before, let after,
             WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
         else { return false }
         let result: JSONValue = WrittenContent.setting(restartTime: nil, in: after)
-        return [true, false].contains { Self.mark(of: result, withReplicas: $0) == admitted.after }
+        return [true, false].contains { Self.isMarked(result, by: admitted.after, withReplicas: $0) }
             && (keepsReplicas || after[path: "spec", "replicas"] == admitted.spec?["replicas"])
     }
 

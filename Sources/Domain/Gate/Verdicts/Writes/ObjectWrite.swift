@@ -33,7 +33,17 @@ package struct ObjectWrite: Sendable, Hashable {
         if target.kind == .secret, old["data"] ?? [:] != new["data"] ?? [:] {
             after["spec"]?["values"] = .string(HiddenValues.placeholder)
         }
+        if target.kind == .service {
+            after = IncidentalValues.withoutAllocations(
+                after, since: old, managedFields: new[path: "metadata", "managedFields"])
+        }
         self.init(.update, target, stored: old, after: after)
+    }
+
+    /// The same write for every order in which a merge can leave its lists, so that a prediction need not know that order.
+    package var inEarlierOrder: ObjectWrite {
+        guard verb == .update, !ProtectedKinds.hasSecrets(target.kind), let before, let after else { return self }
+        return ObjectWrite(verb, target, stored: stored, after: IncidentalValues.inOrder(after, of: before))
     }
 
     /// - Parameter options: the DeleteOptions of the request.
@@ -145,10 +155,13 @@ package struct ObjectWrite: Sendable, Hashable {
 
     /// Whether it is the change that a plan has, and so the one that approvers saw.
     package func isPlanned(as planned: PlannedChange) -> Bool {
+        guard planned.verb == verb, planned.kind == target.kind, planned.target == target.name else { return false }
+        return hasDigest(of: planned) || inEarlierOrder.hasDigest(of: planned)
+    }
+
+    private func hasDigest(of planned: PlannedChange) -> Bool {
         let change = change(named: planned.name)
-        guard planned.verb == verb, planned.kind == change.kind, planned.target == change.target,
-            WithheldUID.stored(planned.uid, names: change.targetUID)
-        else { return false }
+        guard WithheldUID.stored(planned.uid, names: change.targetUID) else { return false }
         // The digest then leaves the replicas out.
         if planned.isAutoscaled == true, verb != .delete, change.before?["replicas"] != change.after?["replicas"] {
             return false

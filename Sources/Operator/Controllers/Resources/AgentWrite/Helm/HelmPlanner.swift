@@ -226,7 +226,7 @@ struct HelmPlanner: Sendable {
             } replace: { object in
                 try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
             }
-            return ObjectWrite(from: live, to: result)
+            return ObjectWrite(from: live, to: result).inEarlierOrder
         }
     }
 
