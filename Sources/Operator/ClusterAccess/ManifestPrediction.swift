@@ -14,24 +14,21 @@ package enum ManifestPrediction {
         // A controller can write the status at any moment, which must not look like a part of the write.
         let withoutStatus: JSONValue = manifest["status"] == nil ? ["status": .null] : [:]
         guard let earlier, let live else { return try await apply(manifest).merging(patch: withoutStatus) }
-        func pruned(_ object: JSONValue) -> JSONValue {
-            object.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
-        }
         let result: JSONValue
         do { result = try await apply(manifest) } catch let rejection {
             // The new fields can be invalid beside the old ones, such as a second port with the same name.
-            let merged: JSONValue = pruned(live).applying(manifest)
+            guard let merged = ClientSideMerge.result(of: manifest, after: earlier, on: live) else { throw rejection }
             do { return try await replace(merged).merging(patch: withoutStatus) } catch { throw rejection }
         }
+        let pruned: JSONValue = result.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
         // The API server sets the defaults of the removed fields again.
-        let rest: JSONValue = pruned(result)
-        return (rest == result ? result : try await replace(rest)).merging(patch: withoutStatus)
+        return (pruned == result ? result : try await replace(pruned)).merging(patch: withoutStatus)
     }
 }
 
 extension JSONValue {
     /// A manifest without the fields that name its object, which no apply removes.
-    fileprivate var withoutIdentity: JSONValue {
+    var withoutIdentity: JSONValue {
         merging(patch: ["status": .null, "metadata": ["name": .null, "namespace": .null, "creationTimestamp": .null]])
     }
 
@@ -49,7 +46,9 @@ extension JSONValue {
             return .object(members)
         }
         guard let elements = arrayValue, let earlier = earlier.arrayValue, let new = new.arrayValue,
-            let key = Self.mergeKey(of: elements + earlier + new)
+            let key = ["mountPath", "containerPort", "port", "name"].first(where: { key in
+                (elements + earlier + new).allSatisfy { $0[key] != nil }
+            })
         else { return self }
         return .array(
             elements.compactMap { element in
@@ -58,32 +57,27 @@ extension JSONValue {
             })
     }
 
-    /// This object with the fields of a manifest, as a strategic merge patch adds them.
-    fileprivate func applying(_ manifest: JSONValue) -> JSONValue {
-        if var members = objectValue, let new = manifest.objectValue {
-            for (key, value) in new { members[key] = value.isNull ? nil : members[key]?.applying(value) ?? value }
-            // A strategy keeps only the fields that the manifest names.
-            if new["type"] == "Recreate" { members["rollingUpdate"] = new["rollingUpdate"] }
-            return .object(members)
+    /// What a server-side apply of `next` would remove from an object, had this manifest been applied before it.
+    ///
+    /// Other managers keep the fields that they have with the same value, and their elements of a list that `next` lacks.
+    package func fields(takenFrom live: JSONValue?, before next: JSONValue?, named name: String = "") -> JSONValue {
+        if let elements = arrayValue, ClientSideMerge.mergeKeys[name] != nil {
+            return .array(
+                elements.map { element in
+                    func same(in list: JSONValue?) -> JSONValue? {
+                        list?.arrayValue?.first {
+                            ClientSideMerge.key(of: $0, in: name) == ClientSideMerge.key(of: element, in: name)
+                        }
+                    }
+                    return element.fields(takenFrom: same(in: live), before: same(in: next), named: name)
+                })
         }
-        guard let elements = arrayValue, let new = manifest.arrayValue, let key = Self.mergeKey(of: elements + new)
-        else { return manifest }
-        let named: [JSONValue] = new.map { value in elements.first { $0[key] == value[key] }?.applying(value) ?? value }
-        return .array(named + elements.filter { element in !new.contains { $0[key] == element[key] } })
-    }
-
-    /// This manifest without the fields that an object has with the same value.
-    package func withoutFields(equalIn object: JSONValue?) -> JSONValue {
-        guard let members = objectValue else { return self }
-        return .object(
-            JSONObject(
-                members.filter { $0.value != object?[$0.key] }.map {
-                    ($0.key, $0.value.withoutFields(equalIn: object?[$0.key]))
-                }))
-    }
-
-    /// The field by which Kubernetes matches the elements of a list; nil if it replaces the list.
-    private static func mergeKey(of elements: [JSONValue]) -> String? {
-        ["mountPath", "containerPort", "port", "name"].first { key in elements.allSatisfy { $0[key] != nil } }
+        guard var members = objectValue else { return self }
+        for (key, value) in members where ClientSideMerge.mergeKeys[name]?.contains(key) != true {
+            let isShared: Bool = ClientSideMerge.mergeKeys[key] != nil || key == "labels" || key == "annotations"
+            let stays: Bool = value == live?[key] || (isShared && next?[key] == nil)
+            members[key] = stays ? nil : value.fields(takenFrom: live?[key], before: next?[key], named: key)
+        }
+        return .object(members)
     }
 }

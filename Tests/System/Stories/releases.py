@@ -394,6 +394,44 @@ class ChartStory(ReleaseStory):
     def applied_variable(self):
         self.added_variable("--server-side=true")
 
+    def merged_lists(self, method="--server-side=false"):
+        """A person and the chart add to the same lists, in which the order can matter."""
+
+        def variables(*names):
+            return [{"name": name, "value": "db" if name == "HOST" else "$(HOST)"} for name in names]
+
+        def container(name):
+            return {"name": name, "image": "example.com/model:1", "resources": {"limits": {"cpu": "1"}}}
+
+        names = "appended", "replaced", "sorted"
+        servers = [self.workload("Deployment", name, 1, 0) for name in names]
+        pods = [server["spec"]["template"]["spec"] for server in servers]
+        for pod in pods:
+            pod["containers"][0]["env"] = variables("HOST", "Z", "A")
+        self.save(self.web, *servers)
+        self.install_under_limit(4, method)
+        own = {"hostAliases": [{"ip": "192.0.2.1", "hostnames": ["a"]}], "imagePullSecrets": [{"name": "own"}]}
+        for name in names:
+            run("kubectl", "set", "env", f"deployment/{name}", "OWN=$(HOST)", "-n", self.name)
+        added = {"/containers/-": container("debug"), "/tolerations": [{"key": "own", "operator": "Exists"}]}
+        added |= {f"/{field}": value for field, value in own.items()}
+        patch = [{"op": "add", "path": f"/spec/template/spec{path}", "value": value} for path, value in added.items()]
+        run("kubectl", "patch", "deployment/appended", "--type=json", "-p", json.dumps(patch), "-n", self.name)
+        lists = ("HOST", "Z", "A", "NEW"), ("HOST", "A", "NEW", "MORE"), ("HOST", "A", "Z")
+        for pod, wanted in zip(pods, lists, strict=True):
+            pod["containers"][0]["env"] = variables(*wanted)
+        pods[0]["containers"].append(container("exporter"))
+        pods[0] |= {"hostAliases": [{"ip": "192.0.2.2", "hostnames": ["b"]}], "imagePullSecrets": [{"name": "new"}]}
+        pods[0]["tolerations"] = [{"key": "new", "operator": "Exists"}]
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, *servers, self.hook)
+        options = ["--force-conflicts"] * method.endswith("true") + ["--atomic", "--timeout", "20s"]
+        self.expect("has been rolled back", "upgrade", "web", self.chart, *options)
+        self.expect_success()
+
+    def shared_lists(self):
+        self.merged_lists("--server-side=true")
+
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))
 

@@ -18,7 +18,7 @@ struct ManifestPredictionTests {
     func replacedPort() async throws {
         struct DuplicateName: Error {}
         func service(_ ports: JSONValue...) -> JSONValue {
-            ["metadata": ["name": "web"], "spec": ["ports": .array(ports)]]
+            ["apiVersion": "v1", "kind": "Service", "metadata": ["annotations": [:]], "spec": ["ports": .array(ports)]]
         }
         let (old, new): (JSONValue, JSONValue) = (["name": "http", "port": 80], ["name": "http", "port": 8080])
         let foreign: JSONValue = ["name": "metrics", "port": 9090]

@@ -217,15 +217,21 @@ struct HelmPlanner: Sendable {
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):
+            func replace(_ object: JSONValue) async throws -> JSONValue {
+                try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
+            }
+            if !isServerSide, let live,
+                let merged = ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
+            {
+                return ObjectWrite(from: live, to: try await replace(merged).merging(patch: ["status": .null]))
+                    .inEarlierOrder
+            }
             // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
             let removed: JSONValue? =
                 !isServerSide || (isApplied && !wasServerSide)
-                ? earlier : isApplied ? nil : earlier?.withoutFields(equalIn: live)
-            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: removed, on: live) {
-                try await dryRun(reference, $0)
-            } replace: { object in
-                try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
-            }
+                ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live, before: manifest)
+            let result: JSONValue = try await ManifestPrediction.result(
+                of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
             return ObjectWrite(from: live, to: result).inEarlierOrder
         }
     }
