@@ -17,8 +17,12 @@ package enum ManifestPrediction {
         let result: JSONValue
         do { result = try await apply(manifest) } catch let rejection {
             // The new fields can be invalid beside the old ones, such as a second port with the same name.
-            guard let merged = ClientSideMerge.result(of: manifest, after: earlier, on: live) else { throw rejection }
-            do { return try await replace(merged).merging(patch: withoutStatus) } catch { throw rejection }
+            do {
+                guard let merged = try ClientSideMerge.result(of: manifest, after: earlier, on: live) else {
+                    throw rejection
+                }
+                return try await replace(merged).merging(patch: withoutStatus)
+            } catch { throw rejection }
         }
         let pruned: JSONValue = result.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
         // The API server sets the defaults of the removed fields again.

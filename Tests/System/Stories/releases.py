@@ -369,7 +369,8 @@ class ChartStory(ReleaseStory):
         self.expect_warning("nodePort: 30086")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         patch = {"spec": {"type": "LoadBalancer", "externalTrafficPolicy": "Local"}}
-        self.admit(make("AgentTask", self.refused(lambda: self.agent.patch(opened, patch), "interlock wait"), self.name))
+        task = self.refused(lambda: self.agent.patch(opened, patch), "interlock wait")
+        self.admit(make("AgentTask", task, self.name))
         patiently(lambda: self.agent.patch(opened, patch))
         self.expect_success()
 
@@ -385,7 +386,8 @@ class ChartStory(ReleaseStory):
         self.install_under_limit(4, method)
         run("kubectl", "set", "env", "deployment/" + self.web["metadata"]["name"], "DEBUG=1", "-n", self.name)
         secret = {"name": "PW", "valueFrom": {"secretKeyRef": {"name": "db", "key": "password"}}}
-        container["env"] = [{"name": "NEW", "value": "1"}, container["env"][2], secret, {"name": "URL", "value": "$(NEW)"}]
+        address = {"name": "URL", "value": "$(NEW)"}
+        container["env"] = [{"name": "NEW", "value": "1"}, container["env"][2], secret, address]
         container["image"] += "-bad"
         self.save(self.web, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
@@ -431,6 +433,25 @@ class ChartStory(ReleaseStory):
 
     def shared_lists(self):
         self.merged_lists("--server-side=true")
+
+    def duplicate_keys(self):
+        """Only a client-side patch accepts a variable twice, and it cannot add UDP on the number of a TCP port."""
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        container["env"] = [{"name": "LOG", "value": value} for value in ("info", "debug")]
+        container["ports"] = [{"containerPort": 443, "protocol": "TCP"}]
+        self.save(self.web)
+        self.install_under_limit(4, "--server-side=false")
+        container["image"] = "example.com/model:2"
+        self.save(self.web, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        container["ports"].append({"containerPort": 443, "protocol": "UDP"})
+        self.save(self.web)
+        text = self.helm("upgrade", "web", self.chart)
+        require("one object at a time: a client-side patch cannot add" in text, f"helm upgrade: {text}")
+        self.web["metadata"]["name"] = "other-release"
+        self.save(self.web)
+        text = self.helm("install", "other", self.chart, "--server-side=false")
+        require("one object at a time" in text and "try again" not in text.lower(), f"helm install: {text}")
 
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))

@@ -69,7 +69,8 @@ extension WriteVerdict {
                 reason = "the controller lacks a permission, which an administrator must grant (\(status.message))"
             }
             isPermanent =
-                [400, 403, 405, 413, 415, 422].contains(status.code) || status.message.contains("request is too large")
+                [400, 403, 405, 413, 415, 422].contains(status.code) || status.isUndecodable
+                || status.message.contains("request is too large")
         case let unread as NotReady: isPermanent = unread.isForbidden
         case let target as UnavailableTarget: (reason, isPermanent) = (target.message, true)
         case let failure as APIError: if case .invalidRequest = failure.cause { isPermanent = true }

@@ -154,7 +154,7 @@ struct TargetAccess: Sendable {
         case .forbidden where !change.target.kind.isOwn:
             return .rejected(UnavailableTarget.missingRight(to: change.target, status))
         case .badRequest, .notFound, .methodNotAllowed, .tooLarge, .invalid: return .rejected(rejection)
-        case .internalError where Self.undecodable.contains(where: status.message.contains): return .rejected(rejection)
+        case .internalError where status.isUndecodable: return .rejected(rejection)
         default: throw status
         }
     }
@@ -168,9 +168,6 @@ struct TargetAccess: Sendable {
         let structure = #/(?s)Invalid value: [\w.&*]*[{\[].*[}\]]/#
         return hidden.redacting(message.replacing(structure, with: "Invalid value"))
     }
-
-    /// The API server answers with 500 where a manifest has an unknown field, or a value of the wrong form.
-    private static let undecodable = ["failed to create typed patch object", "failed to convert new object"]
 
     func missing(_ target: ChangeTarget) -> String {
         UnavailableTarget.missing(target.kind.name, name: target.name, namespace: task.namespace)

@@ -88,7 +88,7 @@ struct HelmPlanner: Sendable {
                 guard earlier != manifest, manifest["kind"] != "Secret" else { return nil }
                 return try await write(of: earlier, after: manifest, isApplied: false)
             }
-        } catch let status as Status where (400..<429).contains(status.code) {
+        } catch let status as Status where status.rejectsContent {
             return nil
         }
     }
@@ -153,7 +153,7 @@ struct HelmPlanner: Sendable {
 
     private func creation(inRollback manifest: JSONValue) async throws -> ObjectWrite? {
         do { return try await creation(of: manifest) } catch let status as Status
-            where (400..<429).contains(status.code)
+            where status.rejectsContent
         {
             // The present object can hold the port, the host name or the quota that its copy would need.
             guard case .found(let reference, let live?) = try await place(of: manifest) else { return nil }
@@ -221,7 +221,7 @@ struct HelmPlanner: Sendable {
                 try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
             }
             if !isServerSide, let live,
-                let merged = ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
+                let merged = try ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
             {
                 return ObjectWrite(from: live, to: try await replace(merged).merging(patch: ["status": .null]))
                     .inEarlierOrder

@@ -1,3 +1,4 @@
+import ClusterAccess
 import Gate
 import InterlockAPI
 import JSON
@@ -76,8 +77,11 @@ extension WriteJudge {
                 do { return try await work() } catch let status as Status where status.isMissingRight {
                     throw HelmGap(
                         "the controller lacks a permission; apply the output of interlock agent onboard --helm again")
-                } catch let status as Status where (400..<429).contains(status.code) {
+                } catch let status as Status where status.rejectsContent {
                     throw HelmGap("the API server rejects a dry run of one of its objects")
+                } catch let duplicate as ClientSideMerge.DuplicateKey {
+                    throw HelmGap(
+                        "a client-side patch cannot add a second element with the same key to \(duplicate.list)")
                 }
             }
             group.addTask {
