@@ -25,6 +25,6 @@ struct ManifestPredictionTests {
         let result = try await ManifestPrediction.result(
             of: service(new), after: service(old), on: service(old, foreign), apply: { _ in throw DuplicateName() },
             replace: { $0 })
-        #expect(result == service(new, foreign))
+        #expect(result == service(foreign, new))
     }
 }

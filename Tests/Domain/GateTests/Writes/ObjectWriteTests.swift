@@ -75,6 +75,20 @@ struct ObjectWriteTests {
         #expect(!ObjectWrite(from: web("AB", replicas: 4), to: web("BA")).reverses(scale))
     }
 
+    @Test("a node port counts as allocated only if the field managers show that nobody chose it")
+    func nodePorts() {
+        func planned(_ managers: JSONValue) -> JSONValue? {
+            let old = World.object("Service", ["spec": ["ports": [["port": 80, "protocol": "TCP"]]]])
+            let ports: JSONValue = [["port": 80, "protocol": "TCP", "nodePort": 30080]]
+            let new = old.merging(patch: ["metadata": ["managedFields": managers], "spec": ["ports": ports]])
+            return ObjectWrite(from: old, to: new).after?[path: "spec", "ports"]?.arrayValue?.first?["nodePort"]
+        }
+        let port: JSONValue = [#"k:{"port":80,"protocol":"TCP"}"#: ["f:nodePort": [:]]]
+        #expect(planned([["fieldsV1": ["f:spec": ["f:type": [:]]]]]) == 0)
+        #expect(planned([["fieldsV1": ["f:spec": ["f:ports": port]]]]) == 30080)
+        #expect(planned(.null) == 30080)
+    }
+
     @Test("a patch cannot copy a value that its requester may not read")
     func copying() throws {
         var requested = World.restart().requested(named: "write")

@@ -14,8 +14,10 @@ enum IncidentalValues {
     /// - Parameter managedFields: of the result. No field manager has the values that the API server has allocated.
     static func withoutAllocations(_ after: JSONValue, since before: JSONValue, managedFields: JSONValue?) -> JSONValue
     {
+        // A client can clear them, and could then pass off a port of its choice as an allocated one.
+        guard let managers = managedFields?.arrayValue, !managers.isEmpty else { return after }
         func isChosen(_ path: String...) -> Bool {
-            (managedFields?.arrayValue ?? []).contains { entry in
+            managers.contains { entry in
                 (["fieldsV1", "f:spec"] + path).reduce(entry as JSONValue?) { $0?[$1] } != nil
             }
         }
