@@ -96,6 +96,9 @@ class World:
             self.folder / "pki",
             "--webhook-listen",
             f"127.0.0.1:{self.webhook_port}",
+            # It shares two cores with the control plane. After a restart, both can be too busy to renew in ten seconds.
+            "--leader-elect-lease-duration=60",
+            "--leader-elect-renew-deadline=45",
         )
         until("the controller is ready; see controller.log", lambda: self.read("/readyz"))
 
