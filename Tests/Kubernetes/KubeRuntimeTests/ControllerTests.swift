@@ -107,6 +107,28 @@ struct ControllerTests {
         #expect(text.contains("controller_runtime_active_workers{controller=\"test\"} 0\n"))
     }
 
+    @Test("a slow reconcile does not delay the next one that it asks for", .timeLimit(.minutes(2)))
+    func slowReconcile() async {
+        let clock = ManualClock()
+        let reconciler = ScriptedReconciler { _, count in
+            guard count == 1 else { return .done }
+            clock.advance(by: .seconds(50))
+            return .after(.seconds(60))
+        }
+        let controller = Controller(
+            name: "test", reconciler: reconciler, informers: [], configuration: .init(workers: 1, reconcileLimit: nil),
+            clock: clock, metrics: PrometheusRegistry())
+        controller.enqueue(key)
+        let task = Task { await controller.run() }
+        var calls = reconciler.calls.makeAsyncIterator()
+        _ = await calls.next()
+        await clock.sleepers()
+        clock.advance(by: .seconds(10))
+        #expect(await calls.next() == key)
+        task.cancel()
+        await task.value
+    }
+
     @Test("nothing is reconciled before the caches are complete, then everything in them is")
     func waitsForCaches() async {
         let source = ScriptedSource([

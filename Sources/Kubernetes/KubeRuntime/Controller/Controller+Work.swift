@@ -49,7 +49,7 @@ extension Controller {
         case .success(.after(let delay)):
             metrics.requeueAfter.increment()
             logger.debug("reconciled and requeued", metadata: context.metadata(["after": "\(delay)"]))
-            return queue.finish(item, .settled(again: delay.nanoseconds)).ended
+            return queue.finish(item, againAfterStart: delay)
         case .failure(let error as TerminalError):
             metrics.countError(isTerminal: true)
             logger.error(

@@ -13,7 +13,7 @@ public protocol Reconciler: Sendable {
 public enum Outcome: Sendable, Hashable {
     /// The object is in its desired state.
     case done
-    /// After this time at the latest.
+    /// After this time at the latest. It counts from the start of the reconcile, so that slow requests delay no deadline.
     case after(Duration)
     /// Only after a change: of an approval, or of another object.
     case waitForChange

@@ -153,6 +153,17 @@ public final class WorkQueue<Key: Hashable & Sendable>: Sendable {
         return (ended, .nanoseconds(delay))
     }
 
+    /// Ends the work on an item, and adds its key again when `delay` has passed since that work began. Returns the time.
+    func finish(_ item: WorkItem<Key>, againAfterStart delay: Duration) -> Int64 {
+        if delay > .zero { metrics.retries.increment() }
+        let ended: Int64 = update { machine, now in
+            machine.finish(item, .settled(again: max(0, delay.nanoseconds) - max(0, now &- item.started)), now: now)
+            return now
+        }
+        metrics.workDuration.recordNanoseconds(ended &- item.started)
+        return ended
+    }
+
     /// Accepts and returns no more keys; every `get` returns nil.
     public func shutDown() {
         update { machine, _ in machine.close() }
