@@ -75,6 +75,19 @@ struct ObjectWriteTests {
         #expect(!ObjectWrite(from: web("AB", replicas: 4), to: web("BA")).reverses(scale))
     }
 
+    @Test("in a custom kind, an approval covers only the order that the approver saw")
+    func customOrder() {
+        func write(_ order: [JSONValue]) -> ObjectWrite {
+            func object(_ names: [JSONValue]) -> JSONValue {
+                World.object("Mirror", in: "example.com/v1", ["spec": ["volumes": .array(names.map { ["name": $0] })]])
+            }
+            return ObjectWrite(from: object(["a"]), to: object(order))
+        }
+        let (last, first) = (write(["a", "b"]), write(["b", "a"]))
+        #expect(last.inEarlierOrder != first.inEarlierOrder)
+        #expect(last.marks.after != first.marks.after)
+    }
+
     @Test("a node port counts as allocated only if the field managers show that nobody chose it")
     func nodePorts() {
         func planned(_ managers: JSONValue) -> JSONValue? {

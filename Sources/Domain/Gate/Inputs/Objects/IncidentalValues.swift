@@ -9,6 +9,9 @@ enum IncidentalValues {
     /// The lists of a pod or a Service whose order has no effect.
     private static let unordered: Set<String> = ["env", "volumes", "volumeMounts", "ports", "imagePullSecrets"]
 
+    /// In any other kind, a list with one of those names can have an order that matters, such as a priority.
+    static func occur(in kind: TargetKind) -> Bool { kind == .service || ["apps", "batch"].contains(kind.group) }
+
     /// An updated Service with 0 for each node port that the update allocates, which is how a manifest asks for one.
     ///
     /// - Parameter managedFields: of the result. No field manager has the values that the API server has allocated.
@@ -62,8 +65,8 @@ enum IncidentalValues {
     }
 
     /// The same for all results of one update.
-    static func comparable(_ content: JSONValue) -> JSONValue {
-        guard var spec = content["spec"] else { return content }
+    static func comparable(_ content: JSONValue, of kind: TargetKind) -> JSONValue {
+        guard occur(in: kind), var spec = content["spec"] else { return content }
         spec = mappingLists(in: spec, named: "spec", beside: nil) { list, _ in
             let first: [JSONValue] = fixed(in: list)
             return (first + list.filter { !first.contains($0) }.sorted { identity(of: $0) < identity(of: $1) }).map {
@@ -78,8 +81,8 @@ enum IncidentalValues {
     }
 
     /// Whether a field of the spec changes in nothing else. Such a change is deliberate, and can replace pods or break clients.
-    static func areOnlyChange(from before: JSONValue, to after: JSONValue) -> Bool {
-        let (old, new): (JSONValue, JSONValue) = (comparable(before), comparable(after))
+    static func areOnlyChange(from before: JSONValue, to after: JSONValue, of kind: TargetKind) -> Bool {
+        let (old, new): (JSONValue, JSONValue) = (comparable(before, of: kind), comparable(after, of: kind))
         return (after["spec"]?.objectValue ?? [:]).contains { field, value in
             before[path: "spec", field].map { $0 != value } == true
                 && old[path: "spec", field] == new[path: "spec", field]

@@ -123,18 +123,21 @@ extension ObjectWrite {
         let scales = before?[path: "spec", "replicas"] != after?[path: "spec", "replicas"] && verb != .delete
         func mark(_ content: JSONValue) -> String { Self.mark(of: content, withReplicas: scales) }
         let digest: (JSONValue) -> String =
-            verb == .update && !changesOnlyIncidentalValues ? { mark(IncidentalValues.comparable($0)) } : mark
+            verb == .update && !changesOnlyIncidentalValues
+            ? { mark(IncidentalValues.comparable($0, of: target.kind)) } : mark
         return (before.map(digest), after.map { digest(WrittenContent.setting(restartTime: nil, in: $0)) })
     }
 
     private var changesOnlyIncidentalValues: Bool {
-        IncidentalValues.areOnlyChange(from: before ?? [:], to: after ?? [:])
+        IncidentalValues.areOnlyChange(from: before ?? [:], to: after ?? [:], of: target.kind)
     }
 
     /// A mark leaves out the incidental values, unless its write changes nothing else.
-    private static func isMarked(_ content: JSONValue, by mark: String?, withReplicas: Bool) -> Bool {
+    private static func isMarked(_ content: JSONValue, of kind: TargetKind, by mark: String?, withReplicas: Bool)
+        -> Bool
+    {
         Self.mark(of: content, withReplicas: withReplicas) == mark
-            || Self.mark(of: IncidentalValues.comparable(content), withReplicas: withReplicas) == mark
+            || Self.mark(of: IncidentalValues.comparable(content, of: kind), withReplicas: withReplicas) == mark
     }
 
     private static func mark(of content: JSONValue, withReplicas: Bool) -> String {
@@ -165,8 +168,9 @@ extension ObjectWrite {
             write.verb == .create ? WrittenContent.of(new: live, kind: kind) : WrittenContent.of(live, kind: kind)
         let scales = write.verb == .create || write.patch.contains { $0["path"] == "/spec/replicas" }
         let result: JSONValue = WrittenContent.setting(restartTime: nil, in: content)
-        if isMarked(content, by: admitted.before, withReplicas: scales) { return .unchanged }
-        return write.verb != .delete && isMarked(result, by: admitted.after, withReplicas: scales) ? .written : .changed
+        if isMarked(content, of: kind, by: admitted.before, withReplicas: scales) { return .unchanged }
+        return write.verb != .delete && isMarked(result, of: kind, by: admitted.after, withReplicas: scales)
+            ? .written : .changed
     }
 }
 
@@ -196,7 +200,7 @@ extension ObjectWrite {
         let isEarlier: Bool =
             changesOnlyIncidentalValues
             ? Self.mark(of: result, withReplicas: scales) == admitted.before
-            : Self.isMarked(result, by: admitted.before, withReplicas: scales)
+            : Self.isMarked(result, of: target.kind, by: admitted.before, withReplicas: scales)
         switch (write.verb, verb) {
         case (.create, .delete):
             return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
@@ -229,7 +233,7 @@ extension ObjectWrite {
             WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
         else { return false }
         let result: JSONValue = WrittenContent.setting(restartTime: nil, in: after)
-        return [true, false].contains { Self.isMarked(result, by: admitted.after, withReplicas: $0) }
+        return [true, false].contains { Self.isMarked(result, of: target.kind, by: admitted.after, withReplicas: $0) }
             && (keepsReplicas || after[path: "spec", "replicas"] == admitted.spec?["replicas"])
     }
 

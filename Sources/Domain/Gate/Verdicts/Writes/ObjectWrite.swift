@@ -42,7 +42,7 @@ package struct ObjectWrite: Sendable, Hashable {
 
     /// The same write for every order in which a merge can leave its lists, so that a prediction need not know that order.
     package var inEarlierOrder: ObjectWrite {
-        guard verb == .update, !ProtectedKinds.hasSecrets(target.kind), let before, let after else { return self }
+        guard verb == .update, IncidentalValues.occur(in: target.kind), let before, let after else { return self }
         return ObjectWrite(verb, target, stored: stored, after: IncidentalValues.inOrder(after, of: before))
     }
 
@@ -156,7 +156,9 @@ package struct ObjectWrite: Sendable, Hashable {
     /// Whether it is the change that a plan has, and so the one that approvers saw.
     package func isPlanned(as planned: PlannedChange) -> Bool {
         guard planned.verb == verb, planned.kind == target.kind, planned.target == target.name else { return false }
-        return hasDigest(of: planned) || inEarlierOrder.hasDigest(of: planned)
+        if hasDigest(of: planned) { return true }
+        let reordered: ObjectWrite = inEarlierOrder
+        return reordered.after != after && reordered.hasDigest(of: planned)
     }
 
     private func hasDigest(of planned: PlannedChange) -> Bool {
