@@ -95,6 +95,29 @@ class RollbackStory(GrantStory):
         require(self.admin.get(service)["spec"]["selector"] == selector, self.status(task)["message"])
         self.note = "the Service has switched"
 
+    def exposing_task(self):
+        """The API server allocates other node ports for a write than for its dry run."""
+        target = {"apiVersion": "v1", "kind": "Service", "name": "model"}
+        ports = [{"name": "http", "port": 80}, {"name": "grpc", "port": 81}]
+
+        def change(name, spec, ending, *steps):
+            changes = [{"name": name, "target": target, "spec": spec}, *steps]
+            task = self.request(name, changes=changes, onFailure="Rollback")
+            if steps:
+                until("the check runs", lambda: self.observer.running(self.name, "check"))
+                self.task = task
+                self.fail_check("")
+            until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "RolledBack", "Failed"), every=1)
+            require(self.status(task)["phase"] == ending, self.status(task)["message"])
+            return self.admin.get(make("Service", "model", self.name))["spec"]["ports"]
+
+        first = change("create", {"type": "NodePort", "ports": ports[:1]}, "Succeeded")
+        check = self.workload("Job", "check", size=1, gpus=0)
+        check["spec"]["backoffLimit"] = 0
+        restored = change("extend", {"type": "NodePort", "ports": ports}, "RolledBack", self.step(check))
+        require(restored == first, f"the rollback has left the ports {restored}")
+        self.note = "the Service was created, extended and restored"
+
     def surging_rollback(self):
         self.begin(gpus=3)
         self.ready_pods(2, grace=1)

@@ -24,8 +24,7 @@ extension GuardedSnapshot {
     {
         let metadata = try ObjectMeta(json: json["metadata"] ?? [:])
         let content = json[kind.contentField] ?? [:]
-        let digest = ContentDigest.sha256(
-            .object(EarlierValues.values(of: fields, in: content.objectValue ?? [:])))
+        let digest = EarlierValues.digest(of: fields, in: content, kind: kind)
         let problem = ObjectReadiness.problem(with: json, kind, kinds)
         self.init(metadata: metadata, spec: content, digest: digest)
         ready = Condition(
@@ -50,10 +49,13 @@ extension GuardedSnapshot {
         unavailable = []
     }
 
-    /// Removes the values that a dry run generates for a new object, because they would differ in each plan.
-    func withoutInventedValues(_ kind: TargetKind) -> GuardedSnapshot {
+    /// Removes the values that a dry run generates for a change, because they would differ in each plan.
+    func withoutInventedValues(for change: TaskChange, of live: GuardedSnapshot?) -> GuardedSnapshot {
         var snapshot = self
-        snapshot.plannedSpec = WrittenContent.withoutInventedValues(plannedSpec, of: kind)
+        let (kind, requested): (TargetKind, JSONValue) = (change.target.kind, .object(change.content ?? [:]))
+        snapshot.plannedSpec =
+            live.map { WrittenContent.withoutNodePorts(plannedSpec, of: kind, otherThanIn: [requested, $0.spec]) }
+            ?? WrittenContent.withoutInventedValues(plannedSpec, of: kind)
         return snapshot
     }
 }

@@ -127,8 +127,7 @@ extension TargetPlanner {
                 fieldsOf: TaskFieldManager.name(of: source.task), before: live?.managedFields,
                 after: after.managedFields)
             return .planned(
-                change, live: live, after: live == nil ? after.withoutInventedValues(change.target.kind) : after,
-                owners: owners)
+                change, live: live, after: after.withoutInventedValues(for: change, of: live), owners: owners)
         case .rejected(let message):
             // The usual cause is a misspelled name.
             return .denied(live == nil ? "\(title) does not exist, and cannot be created: \(message)" : message)

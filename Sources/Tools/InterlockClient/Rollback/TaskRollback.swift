@@ -81,9 +81,9 @@ package struct TaskRollback {
     ) throws(DecodingFailure) -> (metadata: ObjectMeta?, digest: String) {
         guard let live else { return (nil, "") }
         guard target.kind.isOwn else {
-            let content = live[target.kind.contentField]?.objectValue ?? [:]
-            let values = EarlierValues.values(of: target.spec ?? [:], in: content)
-            return (try ObjectMeta(json: live["metadata"] ?? [:]), ContentDigest.sha256(.object(values)))
+            let content: JSONValue = live[target.kind.contentField] ?? [:]
+            let digest: String = EarlierValues.digest(of: target.spec ?? [:], in: content, kind: target.kind)
+            return (try ObjectMeta(json: live["metadata"] ?? [:]), digest)
         }
         if target.kind == .agentConfig {
             let agent = try AgentConfig(json: live)

@@ -105,6 +105,18 @@ package enum WrittenContent {
         return spec
     }
 
+    /// A spec with only those node ports that one of the `known` specs has. A dry run allocates other ones than the write.
+    package static func withoutNodePorts(_ spec: JSONValue, of kind: TargetKind, otherThanIn known: [JSONValue])
+        -> JSONValue
+    {
+        guard kind == .service, let ports = spec["ports"]?.arrayValue else { return spec }
+        let kept: Set<JSONValue?> = Set(known.flatMap { $0["ports"]?.arrayValue ?? [] }.map { $0["nodePort"] })
+        var spec: JSONValue = spec
+        spec["ports"] = .array(
+            ports.map { kept.contains($0["nodePort"]) ? $0 : $0.merging(patch: ["nodePort": .null]) })
+        return spec
+    }
+
     /// The volume with the token of the service account has a random suffix. Its content stays in the plan.
     private static func withPlainTokenVolume(_ pod: JSONValue) -> JSONValue {
         let plain = "kube-api-access"

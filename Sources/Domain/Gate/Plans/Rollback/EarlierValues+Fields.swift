@@ -32,6 +32,12 @@ extension EarlierValues {
         return values
     }
 
+    /// The digest of those values, which is the same for a write and its dry run.
+    package static func digest(of change: JSONObject, in spec: JSONValue, kind: TargetKind) -> String {
+        let spec: JSONValue = WrittenContent.withoutNodePorts(spec, of: kind, otherThanIn: [.object(change)])
+        return ContentDigest.sha256(.object(values(of: change, in: spec.objectValue ?? [:])))
+    }
+
     /// A merge patch that restores the values after `changed` was applied. Fields that had no value are removed.
     public func patch(over changed: JSONObject) -> JSONObject { patch(over: changed, in: [:]) }
 

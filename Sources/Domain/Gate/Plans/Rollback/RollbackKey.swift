@@ -54,6 +54,7 @@ extension AdmittedTarget {
     package func unsealed(with annotations: [String: String]) -> AdmittedTarget {
         guard let sealed, let data = sealed.data, let values = RollbackKey(in: annotations)?.open(data),
             ContentDigest.sha256(.object(values)) == sealed.digest
+                || EarlierValues.digest(of: spec ?? [:], in: .object(values), kind: kind) == sealed.digest
         else { return self }
         var target = self
         target.earlier = EarlierValues(spec: values, digest: sealed.digest, owners: sealed.owners)
