@@ -453,6 +453,39 @@ class ChartStory(ReleaseStory):
         text = self.helm("install", "other", self.chart, "--server-side=false")
         require("one object at a time" in text and "try again" not in text.lower(), f"helm install: {text}")
 
+    def beside_duplicates(self):
+        """The patch leaves a variable alone that is set twice, and moves its second value to the first."""
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        container["env"] = [{"name": name, "value": value} for name, value in (("LOG", "a"), ("A", "1"), ("LOG", "b"))]
+        container["ports"] = [{"containerPort": 53, "protocol": protocol} for protocol in ("UDP", "TCP")]
+        self.save(self.web)
+        self.install_under_limit(4, "--server-side=false")
+        container["env"][1]["value"] = "2"
+        container["ports"].append({"containerPort": 9153})
+        container["image"] += "-bad"
+        self.save(self.web, self.hook, make("ServiceAccount", "extra", self.name))
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
+        self.expect_success()
+
+    def refused_rollback(self):
+        """An upgrade and its rollback are refused halfway. The next rollback must skip the revision that never ran."""
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        self.web["spec"]["strategy"], container["env"] = {"type": "Recreate"}, [{"name": "LOG", "value": "info"}]
+        self.save(self.web)
+        self.install_under_limit(4, "--server-side=false")
+        until("the pod is ready", lambda: self.status(self.web).get("readyReplicas"))
+        image = container["image"]
+        container["image"] += "-bad"
+        container["env"].append({"name": "LOG", "value": "debug"})
+        self.save(self.web)
+        command = "upgrade", "web", self.chart, "--atomic", "--timeout", "15s"
+        text = self.helm(*command)
+        require("while rolling back" in text, f"helm upgrade: {text}")
+        self.admit(make("AgentTask", re.findall(r"interlock wait (\S+)", text)[0], self.name))
+        text = self.helm(*command)
+        found = self.admin.get(self.web)["spec"]["template"]["spec"]["containers"][0]["image"]
+        require(found == image, f"the rollback has left {found}: {text}")
+
     def wide_range(self):
         self.expect_return((3, 1), self.scaler_of("a", 8))
 

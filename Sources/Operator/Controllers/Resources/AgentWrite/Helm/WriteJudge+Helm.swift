@@ -21,9 +21,14 @@ extension WriteJudge {
         if write.write.verb == .delete, write.review.releaseStatus == "deployed" {
             return try await refusal(toDeleteRecord: write) ?? verdict
         }
+        // Helm does this when a rollback fails, and goes on without it. A later --atomic would return to that revision.
+        let earlier: String = write.review.earlierReleaseStatus
+        if write.review.releaseStatus == "superseded", earlier == "failed" || earlier.hasPrefix("pending-") {
+            return Self.refusalOfMark(because: "a revision that was never deployed must not become a rollback's target")
+        }
         guard let command = write.helmCommand else { return verdict }
         // With --atomic, Helm removes a failed install without marking it as failed.
-        if command == .uninstall, write.review.oldObject?[path: "metadata", "labels", "status"] == "pending-install" {
+        if command == .uninstall, earlier == "pending-install" {
             context.helmCommands.note(write.release, hasFailed: true, at: context.now())
         }
         context.recentRequests.forgetStop(of: write.review.user, in: write.namespace)
@@ -35,7 +40,12 @@ extension WriteJudge {
         }
         guard command == .uninstall else { return verdict }
         // Helm goes on without this mark. With it, a failed deletion would leave a release that nobody can upgrade.
-        verdict = WriteVerdict(.denied, because: "a release stays deployed until its objects are deleted")
+        return Self.refusalOfMark(because: "a release stays deployed until its objects are deleted")
+    }
+
+    /// Such a refusal is no fault of the agent, so it does not count as a denial.
+    private static func refusalOfMark(because reason: String) -> WriteVerdict {
+        var verdict: WriteVerdict = WriteVerdict(.denied, because: reason)
         verdict.isCounted = false
         return verdict
     }
@@ -78,10 +88,13 @@ extension WriteJudge {
                     throw HelmGap(
                         "the controller lacks a permission; apply the output of interlock agent onboard --helm again")
                 } catch let status as Status where status.rejectsContent {
-                    throw HelmGap("the API server rejects a dry run of one of its objects")
+                    // The message can quote values of the stored object, which the agent may not read.
+                    let title: String? = status.details.flatMap { $0.name.isEmpty ? nil : "\($0.kind) \($0.name)" }
+                    throw HelmGap("the API server rejects a dry run of \(title ?? "one of its objects")")
                 } catch let duplicate as ClientSideMerge.DuplicateKey {
                     throw HelmGap(
-                        "a client-side patch cannot add a second element with the same key to \(duplicate.list)")
+                        "a client-side patch cannot add or change one of several elements of \(duplicate.list) with the same key"
+                    )
                 }
             }
             group.addTask {
@@ -227,6 +240,7 @@ extension AgentWrite {
 
 extension WriteReview {
     var releaseStatus: String { (object ?? oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? "" }
+    var earlierReleaseStatus: String { oldObject?[path: "metadata", "labels", "status"]?.stringValue ?? "" }
 
     /// The type of a Secret cannot change, so either version of it will do.
     var isOfHelmHistory: Bool {

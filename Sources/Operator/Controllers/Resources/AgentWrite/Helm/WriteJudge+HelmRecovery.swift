@@ -20,7 +20,7 @@ extension WriteJudge {
         }
         // Helm also writes the last deployed revision again when an upgrade fails, which is no result.
         if passes, write.write.verb == .update, ["failed", "deployed"].contains(status),
-            write.review.oldObject?[path: "metadata", "labels", "status"] != .string(status)
+            write.review.earlierReleaseStatus != status
         {
             commands.note(write.release, hasFailed: status == "failed", at: now)
         }
