@@ -34,6 +34,32 @@ struct TaskRollbackTests {
         #expect(try action(pool { $0.ceiling = 4 }) == .none)
     }
 
+    @Test("a Service is restored whether or not the stored digests include its node port", arguments: [true, false])
+    func nodePorts(areIncluded: Bool) throws {
+        func spec(_ targetPort: JSONValue, nodePort: JSONValue = .null) -> JSONValue {
+            [
+                "ports": [
+                    JSONValue.object([:]).merging(patch: ["port": 80, "targetPort": targetPort, "nodePort": nodePort])
+                ]
+            ]
+        }
+        func digest(_ port: JSONValue) -> String {
+            ContentDigest.sha256(spec(port, nodePort: areIncluded ? 30080 : .null))
+        }
+        let earlier = try #require(spec(8080, nodePort: 30080).objectValue)
+        var target = AdmittedTarget()
+        (target.kind, target.name, target.uid, target.spec) = (.service, "web", "u1", spec(9090).objectValue)
+        (target.after, target.earlier) = (digest(9090), EarlierValues(spec: earlier, digest: digest(8080)))
+        func action(_ port: JSONValue) throws -> TaskRollback.Action {
+            let kind = ResourceKind(group: "", version: "v1", kind: "Service", plural: "services")
+            let live: JSONValue = ["metadata": ["name": "web", "uid": "u1"], "spec": spec(port, nodePort: 30080)]
+            return try TaskRollback(target, kind, changed: target.spec ?? [:], live: live).action
+        }
+        #expect(try action(9090) == .restore(earlier))
+        #expect(try action(8080) == .none)
+        #expect(try action(7070) == .keep("has since been changed"))
+    }
+
     @Test("the command that is named after a rollback knows the kind")
     func followUp() throws {
         var target = AdmittedTarget()

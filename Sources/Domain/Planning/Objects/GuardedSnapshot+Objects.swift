@@ -49,6 +49,11 @@ extension GuardedSnapshot {
         unavailable = []
     }
 
+    /// `specDigest` in the form that an admission has stored, which for a Service depends on the version that stored it.
+    package func digest(for admitted: AdmittedTarget) -> String {
+        admitted.kind == .service ? admitted.digest(of: spec) : specDigest
+    }
+
     /// Removes the values that a dry run generates for a change, because they would differ in each plan.
     func withoutInventedValues(for change: TaskChange, of live: GuardedSnapshot?) -> GuardedSnapshot {
         var snapshot = self

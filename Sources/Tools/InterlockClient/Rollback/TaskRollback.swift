@@ -82,8 +82,7 @@ package struct TaskRollback {
         guard let live else { return (nil, "") }
         guard target.kind.isOwn else {
             let content: JSONValue = live[target.kind.contentField] ?? [:]
-            let digest: String = EarlierValues.digest(of: target.spec ?? [:], in: content, kind: target.kind)
-            return (try ObjectMeta(json: live["metadata"] ?? [:]), digest)
+            return (try ObjectMeta(json: live["metadata"] ?? [:]), target.digest(of: content))
         }
         if target.kind == .agentConfig {
             let agent = try AgentConfig(json: live)

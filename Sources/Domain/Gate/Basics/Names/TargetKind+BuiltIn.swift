@@ -1,7 +1,7 @@
 import InterlockAPI
 
 extension TargetKind {
-    static let service: TargetKind = TargetKind(group: "", name: "Service")
+    package static let service: TargetKind = TargetKind(group: "", name: "Service")
     static let claim: TargetKind = TargetKind(group: "", name: "PersistentVolumeClaim")
     static let deployment: TargetKind = TargetKind(group: "apps", name: "Deployment")
     package static let statefulSet: TargetKind = TargetKind(group: "apps", name: "StatefulSet")

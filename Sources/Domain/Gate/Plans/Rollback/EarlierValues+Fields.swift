@@ -1,6 +1,17 @@
 import InterlockAPI
 import JSON
 
+extension AdmittedTarget {
+    /// The digest of the fields that the change sets, as it is compared with the stored ones.
+    package func digest(of content: JSONValue) -> String {
+        // Version 0.4.0 stored digests that include the allocated node ports.
+        let whole: String = ContentDigest.sha256(
+            .object(EarlierValues.values(of: spec ?? [:], in: content.objectValue ?? [:])))
+        return [after, earlierDigest].contains(whole)
+            ? whole : EarlierValues.digest(of: spec ?? [:], in: content, kind: kind)
+    }
+}
+
 extension EarlierValues {
     /// Small enough that one status can store the values for all changes of a task.
     private static let maximumBytes = 16 << 10

@@ -53,8 +53,7 @@ extension AdmittedTarget {
     /// With `earlier` from the sealed values, if the target's annotations have their key. Never store the result.
     package func unsealed(with annotations: [String: String]) -> AdmittedTarget {
         guard let sealed, let data = sealed.data, let values = RollbackKey(in: annotations)?.open(data),
-            ContentDigest.sha256(.object(values)) == sealed.digest
-                || EarlierValues.digest(of: spec ?? [:], in: .object(values), kind: kind) == sealed.digest
+            ContentDigest.sha256(.object(values)) == sealed.digest || digest(of: .object(values)) == sealed.digest
         else { return self }
         var target = self
         target.earlier = EarlierValues(spec: values, digest: sealed.digest, owners: sealed.owners)

@@ -35,7 +35,7 @@ enum RollbackMachine {
     }
 
     private static func action(_ admitted: AdmittedTarget, live: GuardedSnapshot?, isMarked: Bool) -> RollbackAction {
-        switch TargetRollback(of: admitted, live: live.map(TargetRollback.Live.init)) {
+        switch TargetRollback(of: admitted, live: live.map { TargetRollback.Live($0, of: admitted) }) {
         case .restore: .restore
         case .restored:
             if live?.isSettled == true {
@@ -54,8 +54,9 @@ enum RollbackMachine {
 }
 
 extension TargetRollback.Live {
-    fileprivate init(_ live: GuardedSnapshot) {
+    fileprivate init(_ live: GuardedSnapshot, of admitted: AdmittedTarget) {
         self.init(
-            uid: live.metadata.uid, specDigest: live.specDigest, isBeingDeleted: live.metadata.isBeingDeleted)
+            uid: live.metadata.uid, specDigest: live.digest(for: admitted), isBeingDeleted: live.metadata.isBeingDeleted
+        )
     }
 }

@@ -77,7 +77,7 @@ extension TaskReconciler {
     /// The managed fields that return a restored object's fields to their previous managers; nil if they already have
     /// them.
     private func returnedFields(of target: AdmittedTarget, _ live: GuardedSnapshot, by task: AgentTask) -> JSONValue? {
-        guard !target.kind.isOwn, let earlier = target.earlier, live.specDigest == earlier.digest,
+        guard !target.kind.isOwn, let earlier = target.earlier, live.digest(for: target) == earlier.digest,
             live.metadata.uid == target.uid
         else { return nil }
         return TakenFields.returned(
