@@ -60,7 +60,7 @@ extension PlanSummary {
         }
         unknownCost = plan.unknownCost ?? (cost == nil && needsPrice ? "the plan has no cost estimate" : nil)
         budgets = explanation.budgets.compactMap { Budget($0, at: explanation.budgetsAt) }
-        undo = Undo(plan, explanation, objective: source.task?.objective)
+        undo = Undo(plan, explanation, objective: source.task?.objective).withVolumes(of: plan)
         rules = source.verdict.map { Rule.all(of: $0, impact: impact, explanation) } ?? []
         approvals = Approvals(source)
     }
@@ -132,6 +132,16 @@ extension PlanSummary.Term {
 }
 
 extension PlanSummary.Undo {
+    /// An approval covers the deletion of these volumes only because its approver reads this.
+    fileprivate func withVolumes(of plan: PlanStatus) -> PlanSummary.Undo {
+        let titles: [String] = plan.changes.filter { $0.name.hasPrefix(HelmRollback.volumePrefix) }.map {
+            "\($0.kind.name) \($0.target)"
+        }
+        guard !titles.isEmpty else { return self }
+        let loss: String = "a rollback after a failure deletes the volumes that it adds with \(titles.inWords)"
+        return PlanSummary.Undo(kind: kind, text: "\(text); \(loss)")
+    }
+
     fileprivate init(_ plan: PlanStatus, _ explanation: PlanExplanation, objective: String?) {
         let losses = zip(plan.changes, explanation.changes).filter { $1.loss != nil }
         if let worst = losses.max(by: { $0.0.impact < $1.0.impact })?.1.loss {

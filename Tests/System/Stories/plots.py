@@ -59,7 +59,7 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     **{name: Plot("chart", name) for name in ("budgeted-autoscaler", "hotfix", "merged-lists", "shared-lists")},
     **{name: Plot("chart", name) for name in ("changed-port", "scaled-by-hand", "adopted-objects", "duplicate-keys")},
-    **{name: Plot("chart", name) for name in ("beside-duplicates", "refused-rollback")},
+    **{name: Plot("chart", name) for name in ("beside-duplicates", "refused-rollback", "renamed-hook", "added-volume")},
     **{name: Plot("chart", name) for name in ("node-ports", "added-variable", "applied-variable")},
     **{name: Plot("chart", name) for name in ("slow-rollback", "wide-range", "late-hook", "hanging-hook")},
     **{name: Plot("chart", name) for name in ("enabled-autoscaler", "disabled-autoscaler", "early-hook")},

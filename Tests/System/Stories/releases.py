@@ -3,6 +3,7 @@
 import json
 import re
 import threading
+from contextlib import contextmanager
 
 from api import Refusal, documents, make, require, run, until
 from team import Team, patiently
@@ -503,21 +504,56 @@ class ChartStory(ReleaseStory):
         hook = self.workload("Job", "warm", size=1, gpus=2)
         hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-rollback"}
 
+        with self.finishing("warm"):
+            self.expect_return((3, 1), hook)
+
+    @contextmanager
+    def finishing(self, prefix):
+        """Lets the pods of a hook finish."""
         is_over = threading.Event()
 
         def finish():
             # It has no deadline of its own, because the Helm commands of all stories take turns.
-            while not self.observer.running(self.name, "warm"):
+            while not self.observer.running(self.name, prefix):
                 if is_over.wait(0.5):
                     return
-            pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith("warm"))
+            pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith(prefix))
             self.world.kubelets.finish(pod)
 
         threading.Thread(target=finish, daemon=True).start()
         try:
-            self.expect_return((3, 1), hook)
+            yield
         finally:
             is_over.set()
+
+    def renamed_hook(self):
+        """The hook has another name in each attempt, and the limit has room for it only once."""
+        self.save(self.web)
+        self.install_under_limit(4)
+        hook = self.workload("Job", "warm", size=1, gpus=2)
+        hook["metadata"]["name"] += "-{{randAlphaNum 8 | lower}}"
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade", "helm.sh/hook-delete-policy": "hook-succeeded"}
+        self.save(self.web, hook, self.hook)
+        with self.finishing("warm"):
+            self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        require(not self.admin.send("GET", self.admin.collection("Job", self.name))["items"], "the hook is left")
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+
+    def added_volume(self):
+        """The approver learns that the rollback deletes the new volume, so the rollback needs no second approval."""
+        self.save(self.web)
+        self.install_under_limit(1)
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        claim = make("PersistentVolumeClaim", "data", self.name, spec=spec)
+        volume = {"capacity": {"storage": "1Gi"}, "accessModes": spec["accessModes"], "hostPath": {"path": "/data"}}
+        volume["claimRef"] = {"namespace": self.name, "name": "data"}
+        self.admin.create(make("PersistentVolume", self.name, spec=volume))
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, claim, self.hook)
+        self.expect_warning("deletes the volumes that it adds with PersistentVolumeClaim data")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+        until("the volume is released", lambda: self.status(make("PersistentVolume", self.name))["phase"] == "Released")
 
     def hanging_hook(self):
         """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""

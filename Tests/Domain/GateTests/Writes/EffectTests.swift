@@ -177,6 +177,35 @@ struct EffectTests {
             emptied, among: [Self.pod("a")], says: "removes the key PORT, in use by StatefulSet db", .destructive)
     }
 
+    @Test(
+        "a new value gets the verdict of the restart that a reloader makes for it",
+        arguments: [
+            ("reloader.stakater.com/auto", "true", true), ("reloader.stakater.com/auto", "false", false),
+            ("wave.pusher.com/update-on-config-change", "true", true),
+            ("configmap.reloader.stakater.com/reload", "other, web", true),
+            ("configmap.reloader.stakater.com/reload", "w.*", true),
+            ("configmap.reloader.stakater.com/reload", "other", false),
+        ])
+    func reloads(annotation: String, value: String, isRestarted: Bool) throws {
+        let old = World.object("ConfigMap", ["data": ["PORT": "1"]])
+        let write = ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]]))
+        func set(_ replicas: Int) -> JSONValue {
+            World.web(
+                replicas: replicas, container: ["envFrom": [["configMapRef": ["name": "web"]]]],
+                [
+                    "kind": "StatefulSet", "metadata": ["annotations": .object([annotation: .string(value)])],
+                    "status": ["readyReplicas": replicas.json],
+                ])
+        }
+        #expect(try Self.world([set(3)]).decide(write) == .allow)
+        if isRestarted {
+            try expect(
+                write, among: [set(1)], says: "lets a reloader restart StatefulSet web, which stops its only ready pod")
+        } else {
+            #expect(try Self.world([set(1)]).decide(write) == .allow)
+        }
+    }
+
     @Test("a rolling update loses nothing, unlike Recreate or the restart of a run on GPUs")
     func rollouts() throws {
         #expect(try Self.world().decide(Self.update(World.web(), Self.restart)) == .allow)

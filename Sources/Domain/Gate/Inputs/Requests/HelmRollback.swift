@@ -7,6 +7,8 @@ package enum HelmRollback {
     ///
     /// An update starts from the present object, so its plan shows how the rollback's result differs from today.
     package static let writePrefix: String = "only-in-rollback-"
+    /// Begins the name of a write whose rollback deletes a volume. The digest of a plan includes the name, and its summary says so.
+    package static let volumePrefix: String = "adds-volume-"
 
     fileprivate static func includes(_ verb: WriteVerb?, named name: String) -> Bool {
         [.create, .update, .delete].contains(verb) && name.hasPrefix(writePrefix)

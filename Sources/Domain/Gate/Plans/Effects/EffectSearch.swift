@@ -7,7 +7,7 @@ import KubeCore
 ///
 /// It is pure: what it needs from the cluster and does not have, it notes in `unasked`, and assumes to be empty.
 struct EffectSearch {
-    let decoded: DecodedChange
+    private(set) var decoded: DecodedChange
     let kinds: WorkloadKinds
     private(set) var found: [FoundEffect] = []
     private(set) var unasked: [Neighbors.Query] = []
@@ -53,7 +53,9 @@ struct EffectSearch {
         guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
         guard change.through == nil else { return kinds.mayRunPods(change.kind) ? searchWorkload() : () }
         switch change.kind {
-        case .configMap: searchConfigMap()
+        case .configMap:
+            searchConfigMap()
+            searchReloads()
         case .service: searchService()
         case .pod: searchPod()
         case .job: searchJob()
@@ -63,6 +65,16 @@ struct EffectSearch {
             searchWorkload()
             searchPortNames()
         }
+    }
+
+    /// Adds the effects of another change, which a controller makes in response to this one.
+    mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
+        var (other, search): (TargetChange, EffectSearch) = (other, self)
+        other.state.neighbors = change.state.neighbors
+        (search.decoded, search.found) = (DecodedChange(other), [])
+        search.searchWorkload()
+        unasked = search.unasked
+        for effect in search.found.map(\.effect) { add(effect.type, "\(cause), which \(effect.text)") }
     }
 
     mutating func add(_ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false) {
@@ -128,6 +140,16 @@ extension PolicySet {
     package func deletesVolume(_ change: TargetChange) -> Bool {
         change.kind != .configMap
             && EffectSearch(DecodedChange(change), under: self).found.contains { $0.effect.type == .dataLost }
+    }
+
+    /// Whether the change that takes a creation or an update back deletes a volume.
+    package func undoingDeletesVolume(_ write: ObjectWrite) -> Bool {
+        guard write.verb == .create || write.verb == .update else { return false }
+        var undoing: TargetChange = write.change(named: "undo")
+        guard [.claim, .statefulSet].contains(undoing.kind) else { return false }
+        (undoing.before, undoing.after, undoing.direct) = (undoing.after, undoing.before, nil)
+        if write.verb == .create { undoing.operation = .delete }
+        return deletesVolume(undoing)
     }
 
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.

@@ -203,7 +203,11 @@ extension ObjectWrite {
             : Self.isMarked(result, of: target.kind, by: admitted.before, withReplicas: scales)
         switch (write.verb, verb) {
         case (.create, .delete):
-            return after == nil && Self.progress(of: write, admitted: admitted, live: stored) == .written
+            guard after == nil, let before else { return false }
+            // Kubernetes writes into a claim when it binds a volume.
+            return Self.progress(of: write, admitted: admitted, live: stored) == .written
+                || (target.kind == .claim
+                    && ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: .claim)) == admitted.after)
         case (.delete, .create):
             // A manifest can have fewer replicas than an autoscaler or a person had set.
             return ContentDigest.sha256(WrittenContent.recreation(of: result)) == admitted.after

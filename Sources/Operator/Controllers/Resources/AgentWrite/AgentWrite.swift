@@ -46,6 +46,12 @@ struct AgentWrite: Sendable {
         var whole = self
         whole.parts = writes + rollback
         whole.task = Self.task(for: whole.parts, titled: title, of: review, agent: task.spec.agent, in: namespace)
+        for (index, write) in writes.enumerated()
+        where title.hasSuffix(HelmRollback.objectiveSuffix) && write.after?.isHelmHook != true
+            && write.after?.isKeptByHelm != true && cluster.policySetNow.undoingDeletesVolume(write)
+        {
+            whole.task.spec.writes[index].name = "\(HelmRollback.volumePrefix)\(index + 1)"
+        }
         for index in writes.count..<whole.parts.count {
             whole.task.spec.writes[index].name = "\(HelmRollback.writePrefix)\(index + 1)"
         }
@@ -145,8 +151,7 @@ struct AgentWrite: Sendable {
     func step(in task: AgentTask) -> String? {
         guard isRequester(of: task), task.status.observedGeneration == task.metadata.generation else { return nil }
         // A task reserves nothing for the writes of a rollback, and an agent can give any write such a name.
-        return task.status.plan?.changes.first {
-            !$0.name.hasPrefix(HelmRollback.writePrefix) && write.isPlanned(as: $0)
-        }?.name
+        return write.planned(
+            among: task.status.plan?.changes.filter { !$0.name.hasPrefix(HelmRollback.writePrefix) } ?? [])?.name
     }
 }

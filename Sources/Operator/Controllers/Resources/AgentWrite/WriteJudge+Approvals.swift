@@ -53,7 +53,10 @@ extension WriteJudge {
         let named = changes.map { change in
             var change = change
             change.name = step + change.name.dropFirst(AgentWrite.name.count)
-            change.state.plannedLease = task.status.plan?.changes.first { $0.name == change.name }?.lease
+            let planned: PlannedChange? = task.status.plan?.changes.first { $0.name == change.name }
+            change.state.plannedLease = planned?.lease
+            // A hook can have got another name, and its room is reserved under the planned one.
+            if change.name == step, let planned { change.target = planned.target }
             return change
         }
         var change = pipeline.admission.request(of: task, for: named)

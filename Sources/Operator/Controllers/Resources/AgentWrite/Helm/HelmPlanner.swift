@@ -290,7 +290,7 @@ struct HelmPlanner: Sendable {
 }
 
 extension JSONValue {
-    fileprivate var isKeptByHelm: Bool { self[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep" }
+    var isKeptByHelm: Bool { self[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep" }
 }
 
 extension Array where Element: Sendable {

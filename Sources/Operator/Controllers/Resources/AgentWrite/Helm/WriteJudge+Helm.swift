@@ -208,7 +208,7 @@ extension WriteJudge {
         func isPlan(_ task: AgentTask) -> Bool {
             whole.isRequester(of: task) && task.status.phase?.isEnd != true
                 && whole.parts.allSatisfy { write in
-                    let planned: PlannedChange? = task.status.plan?.changes.first(where: write.isPlanned)
+                    let planned: PlannedChange? = write.planned(among: task.status.plan?.changes ?? [])
                     return planned?.name.hasPrefix(HelmRollback.writePrefix) == false
                         && task.status.steps.contains { $0.name == planned?.name && $0.phase == .pending }
                 }

@@ -57,20 +57,24 @@ extension WriteJudge {
         guard deletesHook || mayRunAgain || !objectives.isEmpty,
             let change = changes.first(where: {
                 $0.through == nil && $0.kind == part.target.kind && $0.target == part.target.name
-            }),
-            !context.cluster.policySetNow.deletesVolume(change)
+            })
         else { return nil }
+        let deletesVolume: Bool = context.cluster.policySetNow.deletesVolume(change)
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase),
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.spec.writes.first(where: { $0.target.isSameObject(as: target) }),
-                let admitted = task.status.admission?.targets.first(where: { $0.change == requested.name }),
-                let start = task.status.steps.first(where: { $0.name == requested.name })?.startedAt
-                    ?? task.status.admission?.at,
+                let requested = task.write(to: target) ?? task.hook(deletedBy: part),
+                let admitted = task.admitted(requested),
+                let step = task.status.steps.first(where: { $0.name == requested.name }),
+                let start = step.startedAt ?? task.status.admission?.at,
                 now - start < WriteMachine.timeout.duration
             else { return false }
+            if deletesVolume {
+                return objectives.contains(task.spec.objective) && requested.name.hasPrefix(HelmRollback.volumePrefix)
+                    && step.attempts > 0 && part.reverses(requested, admitted: admitted)
+            }
             if requested.createsHook, deletesHook { return true }
             let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
@@ -102,5 +106,21 @@ extension WriteJudge {
             }
             return (verdict, input)
         }
+    }
+}
+
+extension AgentTask {
+    fileprivate func write(to target: ChangeTarget) -> RequestedWrite? {
+        spec.writes.first { $0.target.isSameObject(as: target) }
+    }
+
+    fileprivate func hook(deletedBy deletion: ObjectWrite) -> RequestedWrite? {
+        spec.writes.first { write in
+            admitted(write).map { deletion.deletesRenamedHook(of: write, admitted: $0) } == true
+        }
+    }
+
+    fileprivate func admitted(_ write: RequestedWrite) -> AdmittedTarget? {
+        status.admission?.targets.first { $0.change == write.name }
     }
 }
