@@ -508,8 +508,8 @@ class ChartStory(ReleaseStory):
             self.expect_return((3, 1), hook)
 
     @contextmanager
-    def finishing(self, prefix):
-        """Lets the pods of a hook finish."""
+    def finishing(self, prefix, meanwhile=lambda: None):
+        """Lets the pod of a hook finish. Helm waits for it, so `meanwhile` happens in the middle of its command."""
         is_over = threading.Event()
 
         def finish():
@@ -518,6 +518,7 @@ class ChartStory(ReleaseStory):
                 if is_over.wait(0.5):
                     return
             pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"].startswith(prefix))
+            meanwhile()
             self.world.kubelets.finish(pod)
 
         threading.Thread(target=finish, daemon=True).start()
@@ -532,13 +533,63 @@ class ChartStory(ReleaseStory):
         self.install_under_limit(4)
         hook = self.workload("Job", "warm", size=1, gpus=2)
         hook["metadata"]["name"] += "-{{randAlphaNum 8 | lower}}"
-        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade", "helm.sh/hook-delete-policy": "hook-succeeded"}
+        hook["metadata"]["annotations"]["helm.sh/hook"] = "pre-upgrade"
+        hook["metadata"]["annotations"]["helm.sh/hook-delete-policy"] = "hook-succeeded"
         self.save(self.web, hook, self.hook)
         with self.finishing("warm"):
             self.expect("STATUS: deployed", "upgrade", "web", self.chart)
         require(not self.admin.send("GET", self.admin.collection("Job", self.name))["items"], "the hook is left")
         (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
         until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+
+    def save_bad_upgrade(self):
+        """Each of its writes needs the approval, and so does its rollback."""
+        self.save(self.web)
+        self.install_under_limit(1)
+        hook = self.workload("Job", "warm", size=1, gpus=0)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade"}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.web["spec"]["strategy"] = {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1}}
+        self.web["metadata"]["annotations"]["example.com/commit"] = "2"
+        self.save(self.web, hook, self.hook)
+
+    def reloaded_release(self):
+        container = {"name": "main", "env": [{"name": "STAKATER_DB_SECRET", "value": "a94a8fe5"}]}
+        patch = {"spec": {"template": {"spec": {"containers": [container]}}}}
+        self.save_bad_upgrade()
+        reloader = self.admin.named("Reloader")
+        with self.finishing("warm", lambda: reloader.patch(self.web, patch, media="strategic-merge-patch+json")):
+            self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+
+    def annotated_release(self):
+        """An approval that is outdated stops the command before it begins, and not halfway."""
+        self.save_bad_upgrade()
+        command = "upgrade", "web", self.chart, "--atomic", "--timeout", "10s"
+        self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", self.helm(*command))[1], self.name))
+        self.admin.patch(self.web, {"metadata": {"annotations": {"example.com/owner": "shop"}}})
+        text = self.helm(*command)
+        require("failed to create" in text and "interlock wait" in text, f"helm upgrade: {text}")
+
+    def halted_release(self):
+        self.save_bad_upgrade()
+
+        def halt():
+            self.world.interlock("halt", self.policy, "-m", "incident", "--yes", user="bob")
+            probe = self.admin.collection("ConfigMap", self.name) + "?dryRun=All"
+            until("it holds", lambda: "halted" in refusal_of(probe))
+
+        def refusal_of(path):
+            try:
+                return str(self.agent.send("POST", path, make("ConfigMap", "probe", self.name)))
+            except Refusal as refusal:
+                return str(refusal)
+
+        with self.finishing("warm", halt):
+            self.expect("has halted agents", "upgrade", "web", self.chart)
+        history = run("helm", "history", "web", "-n", self.name, "-ojson")
+        require([entry["status"] for entry in json.loads(history)] == ["deployed", "failed"], history)
 
     def added_volume(self):
         """The approver learns that the rollback deletes the new volume, so the rollback needs no second approval."""

@@ -1,6 +1,6 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
-from api import Failure, make, require, until
+from api import Failure, make, require, run, until
 from team import Team, patiently
 
 
@@ -42,6 +42,30 @@ class RolloutStory(Team):
         for item in first, second:
             self.waits(lambda item=item: self.agent.patch(item, {"spec": {"replicas": 3}}))
         self.waits(lambda: self.set_image(self.agent, second))
+
+    def young_pods(self):
+        """A second rollout would remove the only ready pod, because it is not yet available."""
+        item = self.workload("Deployment", "chat", size=1, gpus=0)
+        item["spec"]["minReadySeconds"] = 590
+        self.admin.create(item)
+        until("its pod is ready", lambda: self.status(item).get("readyReplicas"))
+        self.set_image(self.agent, item)
+        self.refused(lambda: self.set_image(self.agent, item, "3-bad"), "stops its only ready pod")
+        self.set_image(self.agent, item, "1")
+        self.note = "the ready pod stayed"
+
+    def annotated_undo(self):
+        """kubectl also restores the annotations of a revision, where CI often records its commit."""
+        item = self.server("chat", 1, gpus=0)
+        for tag, revisions in ("2-bad", ["--to-revision=1"]), ("3-bad", []):
+            patch = {"metadata": {"annotations": {"example.com/commit": tag}}, "spec": image(tag)}
+            self.admin.patch(item, patch, media="strategic-merge-patch+json")
+            until("the rollout is stuck", lambda: self.status(item)["replicas"] == 2)
+            with self.world.uptime:
+                identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
+                run("kubectl", "rollout", "undo", "deployment/chat", *revisions, *identity)
+            until("the bad pod is gone", lambda: self.status(item)["replicas"] == 1)
+        self.note = "both returns passed"
 
     def autoscale(self, most):
         self.admin.create(self.scaler_of("chat", most, least=2))

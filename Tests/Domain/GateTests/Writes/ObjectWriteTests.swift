@@ -88,6 +88,22 @@ struct ObjectWriteTests {
         #expect(last.marks.after != first.marks.after)
     }
 
+    @Test("an admitted update is recognized after a reloader's write, but cannot bring a restart or a variable with it")
+    func reloads() {
+        func web(_ replicas: Int, _ name: JSONValue? = nil) -> JSONValue {
+            World.web(replicas: replicas, container: name.map { ["env": [["name": $0, "value": "1"]]] } ?? [:])
+        }
+        let approved = ObjectWrite(from: web(2), to: web(3))
+        let requested = approved.requested(named: "scale")
+        func matches(_ old: JSONValue, _ new: JSONValue) -> Bool {
+            ObjectWrite(from: old, to: new).matches(requested, admitted: approved.admitted(as: requested))
+        }
+        #expect(matches(web(2, "STAKATER_DB_SECRET"), web(3, "STAKATER_DB_SECRET")))
+        #expect(!matches(web(2), web(3, "STAKATER_DB_SECRET")))
+        #expect(!matches(web(2, "DEBUG"), web(3, "DEBUG")))
+        #expect(!matches(web(2, "STAKATER_DB_SECRET"), web(4, "STAKATER_DB_SECRET")))
+    }
+
     @Test("a node port counts as allocated only if the field managers show that nobody chose it")
     func nodePorts() {
         func planned(_ managers: JSONValue) -> JSONValue? {

@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 
 /// What differs between two attempts at one update, although its sender has not chosen it: the ports and addresses that the API
-/// server allocates, and the order in which a merge leaves a list.
+/// server allocates, the order in which a merge leaves a list, and what a reloader has written into the pod template.
 ///
 /// The functions take content as `WrittenContent` has it.
 enum IncidentalValues {
@@ -67,6 +67,7 @@ enum IncidentalValues {
     /// The same for all results of one update.
     static func comparable(_ content: JSONValue, of kind: TargetKind) -> JSONValue {
         guard occur(in: kind), var spec = content["spec"] else { return content }
+        spec["template"] = spec["template"].map(withoutReloads)
         spec = mappingLists(in: spec, named: "spec", beside: nil) { list, _ in
             let first: [JSONValue] = fixed(in: list)
             return (first + list.filter { !first.contains($0) }.sorted { identity(of: $0) < identity(of: $1) }).map {
@@ -87,6 +88,28 @@ enum IncidentalValues {
             before[path: "spec", field].map { $0 != value } == true
                 && old[path: "spec", field] == new[path: "spec", field]
         }
+    }
+
+    /// Reloader and Wave restart pods by writing a digest of their configuration into an annotation or a variable.
+    private static func withoutReloads(_ template: JSONValue) -> JSONValue {
+        var template: JSONValue = template
+        for key in ["reloader.stakater.com/last-reloaded-from", "wave.pusher.com/config-hash"] {
+            template["metadata"]?["annotations"]?[key] = nil
+        }
+        if template[path: "metadata", "annotations"] == [:] { template["metadata"]?["annotations"] = nil }
+        func isDigest(_ variable: JSONValue) -> Bool {
+            let name: String = variable["name"]?.stringValue ?? ""
+            return name.hasPrefix("STAKATER_") && (name.hasSuffix("_SECRET") || name.hasSuffix("_CONFIGMAP"))
+                && variable["valueFrom"] == nil && variable["value"]?.stringValue?.contains("$(") != true
+        }
+        let containers: [JSONValue]? = template[path: "spec", "containers"]?.arrayValue?.map { container in
+            let variables: [JSONValue] = container["env"]?.arrayValue?.filter { !isDigest($0) } ?? []
+            var container: JSONValue = container
+            container["env"] = variables.isEmpty ? nil : .array(variables)
+            return container
+        }
+        template["spec"]?["containers"] = containers.map(JSONValue.array)
+        return template
     }
 
     private static func identity(of element: JSONValue) -> String {

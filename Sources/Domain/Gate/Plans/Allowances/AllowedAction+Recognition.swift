@@ -24,7 +24,7 @@ extension AllowedAction {
         let taken = Set(found.flatMap(\.fields).map(\.path))
         let rest: [FieldDifference] = decoded.contentDifferences.filter { !taken.contains($0.path) }
         found.append((.reconfigure, UnderstoodFields.ofConfiguration(decoded, among: rest)))
-        found.append((.label, UnderstoodFields.ofMetadata(decoded, policies)))
+        found.append((.label, UnderstoodFields.ofMetadata(decoded, policies).filter { !taken.contains($0.path) }))
         return found.filter { !$0.fields.isEmpty }
     }
 
@@ -39,7 +39,8 @@ extension AllowedAction {
                 ? [(.deletePod, [])] : []
         }
         let sizes = HarmlessObjects.sizes(of: change.kind, kinds)
-        let groups = Dictionary(grouping: decoded.contentDifferences) { operation(of: $0, in: change, sizes: sizes) }
+        var groups = Dictionary(grouping: decoded.contentDifferences) { operation(of: $0, in: change, sizes: sizes) }
+        groups[.undoRollout]? += change.restoredAnnotations
         return allCases.compactMap { operation in groups[operation].map { (operation, $0) } }
     }
 

@@ -73,7 +73,9 @@ extension Repair {
     func fields(of decoded: DecodedChange) -> [FieldDifference] {
         switch self {
         case .run: return decoded.differences
-        case .revision: return decoded.contentDifferences.filter { $0.path.hasPrefix("/spec/template/") }
+        case .revision:
+            return decoded.contentDifferences.filter { $0.path.hasPrefix("/spec/template/") }
+                + decoded.change.restoredAnnotations
         case .move:
             let (old, new) = (Self.tolerations(in: decoded.change.before), Self.tolerations(in: decoded.change.after))
             // Such pods could be moved to the control plane.

@@ -32,7 +32,9 @@ package struct WorkloadRevisions: Sendable {
             return Revision(
                 name: PodView(object).revision ?? EffectSearch.name(of: object), number: number, template: template,
                 created: object[path: "metadata", "creationTimestamp"]?.stringValue ?? "",
-                isReused: object[path: "metadata", "annotations", "deployment.kubernetes.io/revision-history"] != nil)
+                isReused: object[path: "metadata", "annotations", "deployment.kubernetes.io/revision-history"] != nil,
+                annotations: object[path: "metadata", "annotations"],
+                minReadySeconds: object[path: "spec", "minReadySeconds"].podCount ?? 0)
         }
         all = revisions.sorted { $0.number < $1.number }
         let latest = Array(all.suffix(2))
@@ -49,6 +51,16 @@ package struct WorkloadRevisions: Sendable {
         /// In RFC 3339 and UTC, which sorts as text.
         let created: String
         let isReused: Bool
+        /// A ReplicaSet has those that its Deployment had.
+        let annotations: JSONValue?
+        let minReadySeconds: Int
+    }
+
+    var haveMinReadySeconds: Bool { all.contains { $0.minReadySeconds > 0 } }
+
+    /// Whether the latest revision with this template has such a value, or like it has none.
+    fileprivate func had(annotation key: String, _ value: JSONValue?, with template: JSONValue?) -> Bool {
+        all.last { Self.areAlike($0.template, template) }.map { $0.annotations?[key] == value } ?? false
     }
 
     var isEmpty: Bool { all.isEmpty }
@@ -90,6 +102,20 @@ package struct WorkloadRevisions: Sendable {
 }
 
 extension TargetChange {
+    /// The annotations that `kubectl rollout undo` restores together with the template of a Deployment.
+    var restoredAnnotations: [FieldDifference] {
+        guard kind == .deployment, let query = revisionQuery, case .found(let sets)? = state.neighbors.answers[query]
+        else { return [] }
+        let revisions: WorkloadRevisions = WorkloadRevisions(sets, ownedBy: targetUID ?? "")
+        return (direct?.otherFields ?? []).filter { field in
+            let steps: [String] = FieldPath(field.path).steps
+            // Interlock's own annotations are about the workload, such as its end, and not about one revision.
+            return steps.count == 3 && steps.starts(with: ["metadata", "annotations"])
+                && !steps[2].hasPrefix("interlock.dev/")
+                && revisions.had(annotation: steps[2], field.to, with: after?["template"])
+        }
+    }
+
     /// Finds the revisions of the target; nil for a kind that has none. Its labels also find the pods.
     package var revisionQuery: Neighbors.Query? {
         guard [.deployment, .statefulSet, .daemonSet].contains(kind), let selector = before?["selector"] else {

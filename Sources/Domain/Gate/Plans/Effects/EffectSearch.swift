@@ -143,12 +143,11 @@ extension PolicySet {
     }
 
     /// Whether the change that takes a creation or an update back deletes a volume.
-    package func undoingDeletesVolume(_ write: ObjectWrite) -> Bool {
-        guard write.verb == .create || write.verb == .update else { return false }
-        var undoing: TargetChange = write.change(named: "undo")
-        guard [.claim, .statefulSet].contains(undoing.kind) else { return false }
-        (undoing.before, undoing.after, undoing.direct) = (undoing.after, undoing.before, nil)
-        if write.verb == .create { undoing.operation = .delete }
+    package func undoingDeletesVolume(_ change: TargetChange) -> Bool {
+        guard change.operation == .apply, [.claim, .statefulSet].contains(change.kind) else { return false }
+        var undoing: TargetChange = change
+        (undoing.before, undoing.after, undoing.direct) = (change.after, change.before, nil)
+        if change.before == nil { undoing.operation = .delete }
         return deletesVolume(undoing)
     }
 

@@ -10,6 +10,8 @@ struct LivePods {
     private let current: (before: Set<String>, after: Set<String>)
     /// The ready pods of a DaemonSet that its controller may delete as duplicates.
     private var duplicates: Int = 0
+    /// The ready pods of a Deployment that may not have been ready for `minReadySeconds`.
+    private var young: Int = 0
 
     /// For a workload whose status is all that is known, or needs to be: so many ready pods of its present template.
     init(ready count: Int, of change: TargetChange) {
@@ -26,6 +28,11 @@ struct LivePods {
         let before: Set<String> =
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
+        let waits: Bool = change.before?["minReadySeconds"].podCount ?? 0 > 0
+        if change.kind == .deployment, waits || revisions.haveMinReadySeconds {
+            let isKnown: Bool = change.state.isStatusCurrent || !waits
+            young = max(0, ready - (isKnown ? change.state.status?["availableReplicas"].podCount ?? 0 : 0))
+        }
         guard change.kind == .daemonSet else { return }
         let strategy = RolloutStrategy(of: .daemonSet, change.before, replicas: replicas)
         // When its surge ends, the pods of the current revision compete for their nodes too.
@@ -56,7 +63,9 @@ struct LivePods {
 
     func turnover(withChangeAt size: Int) -> PodTurnover {
         let result: PodTurnover = turnover(to: change.after, size, current: current.after)
-        guard change.kind == .daemonSet else { return result }
+        guard change.kind == .daemonSet else {
+            return result.leaving(atMost: podsThatOutlastCleanup(at: size), of: pods)
+        }
         var most: Int = min(daemonsThatStay, ready - duplicates)
         let strategy = RolloutStrategy(of: .daemonSet, change.after, replicas: size)
         // Without a surge, a DaemonSet keeps only the oldest pod of each node, and then replaces that one.
@@ -82,6 +91,18 @@ struct LivePods {
             1, pods.count, replicas + RolloutStrategy(of: .deployment, change.before, replicas: replicas).surge)
         let new: Int = size + RolloutStrategy(of: .deployment, spec, replicas: size).surge
         return new < old ? result.leaving(atMost: rollout.remaining * new / old, of: pods) : result
+    }
+
+    /// A Deployment first removes its outdated pods that are not available, from the oldest revision on. So the young pods of a
+    /// working revision go before the unready ones of a later one.
+    private func podsThatOutlastCleanup(at size: Int) -> Int {
+        let replacesRollout: Bool = change.changesTemplate && pods.contains { !current.before.contains($0.revision) }
+        let outdated: [PodTurnover.Pod] = pods.filter { !current.after.contains($0.revision) }
+        let isMixed: Bool = Set(outdated.map(\.revision)).count > 1 && outdated.contains { !$0.isReady }
+        guard young > 0, replacesRollout || isMixed,
+            RolloutStrategy(of: .deployment, change.after, replicas: size).replacesPods
+        else { return ready }
+        return ready - min(young, outdated.count(where: \.isReady))
     }
 
     /// Whatever its strategy allows, a DaemonSet stops the pods on nodes that it no longer selects, and outdated pods that have not

@@ -230,6 +230,17 @@ extension ObjectWrite {
         return Self.progress(of: write, admitted: admitted, live: live) == .written
     }
 
+    /// Whether it is an admitted update, apart from incidental values and from replicas that it does not change.
+    package func matches(_ write: RequestedWrite, admitted: AdmittedTarget) -> Bool {
+        guard verb == .update, write.verb == .update, write.target.kind == target.kind,
+            write.target.name == target.name,
+            IncidentalValues.occur(in: target.kind), let before, let after,
+            WithheldUID.stored(admitted.uid, names: stored?[path: "metadata", "uid"]?.stringValue),
+            WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
+        else { return false }
+        return marks == (admitted.before, admitted.after)
+    }
+
     /// Whether it leaves its target as the admitted write of a rollback would.
     package func hasResult(of admitted: AdmittedTarget) -> Bool {
         if admitted.operation == .delete { return verb == .delete && after == nil }

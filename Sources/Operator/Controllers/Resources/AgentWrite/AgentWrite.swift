@@ -48,7 +48,8 @@ struct AgentWrite: Sendable {
         whole.task = Self.task(for: whole.parts, titled: title, of: review, agent: task.spec.agent, in: namespace)
         for (index, write) in writes.enumerated()
         where title.hasSuffix(HelmRollback.objectiveSuffix) && write.after?.isHelmHook != true
-            && write.after?.isKeptByHelm != true && cluster.policySetNow.undoingDeletesVolume(write)
+            && write.after?.isKeptByHelm != true
+            && cluster.policySetNow.undoingDeletesVolume(write.change(named: Self.name))
         {
             whole.task.spec.writes[index].name = "\(HelmRollback.volumePrefix)\(index + 1)"
         }
@@ -151,7 +152,13 @@ struct AgentWrite: Sendable {
     func step(in task: AgentTask) -> String? {
         guard isRequester(of: task), task.status.observedGeneration == task.metadata.generation else { return nil }
         // A task reserves nothing for the writes of a rollback, and an agent can give any write such a name.
-        return write.planned(
-            among: task.status.plan?.changes.filter { !$0.name.hasPrefix(HelmRollback.writePrefix) } ?? [])?.name
+        let changes: [PlannedChange] =
+            task.status.plan?.changes.filter { !$0.name.hasPrefix(HelmRollback.writePrefix) } ?? []
+        if let planned = write.planned(among: changes) { return planned.name }
+        guard task.status.hasBegunWrites else { return nil }
+        return task.spec.writes.first { requested in
+            !requested.isOnlyInRollback
+                && task.admitted(requested).map { write.matches(requested, admitted: $0) } == true
+        }?.name
     }
 }

@@ -134,6 +134,8 @@ struct WriteJudge: Sendable {
 
     /// What stops every write of the agent, also during an audit.
     private func stop(of write: AgentWrite, by policies: PolicySet) -> WriteVerdict? {
+        // A command that was under way must record its result, or nobody could upgrade the release afterward.
+        if write.review.recordsHelmResult { return nil }
         let advice = ["Do not retry, and do not look for a workaround. Tell a human."]
         if let policy = policies.halting(write.request) {
             return WriteVerdict(.denied, because: "GuardPolicy \(policy.name) has halted agents", advice: advice)

@@ -24,7 +24,7 @@ extension TaskReconciler {
             var progress: ObjectWrite.Progress =
                 isAwaited ? ObjectWrite.progress(of: write, admitted: admitted, live: live) : .unchanged
             // After a scale, the write would still apply, but the webhook no longer finds it in the plan.
-            if phase == .pending, progress == .unchanged, let live,
+            if phase == .pending, progress == .unchanged, !status.hasBegunWrites, let live,
                 let planned = status.plan?.changes.first(where: { $0.name == step.name }),
                 !ObjectWrite.isPlanned(live, asStartOf: planned)
             {
@@ -73,6 +73,9 @@ extension TaskReconciler {
 }
 
 extension AgentTaskStatus {
+    /// From then on, the remaining writes are recognized although a reloader has responded to the earlier ones.
+    var hasBegunWrites: Bool { steps.contains { $0.attempts > 0 && ($0.phase == .waiting || $0.phase == .done) } }
+
     /// The message of an admitted task whose requester has not made all its writes.
     func waitingForWrites(of agent: String, at now: Timestamp) -> String {
         let awaited: [StepStatus] = steps.filter { !$0.name.hasPrefix(HelmRollback.writePrefix) }

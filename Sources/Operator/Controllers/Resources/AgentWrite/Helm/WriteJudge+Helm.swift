@@ -211,6 +211,7 @@ extension WriteJudge {
                     let planned: PlannedChange? = write.planned(among: task.status.plan?.changes ?? [])
                     return planned?.name.hasPrefix(HelmRollback.writePrefix) == false
                         && task.status.steps.contains { $0.name == planned?.name && $0.phase == .pending }
+                        && !task.isOutdated(by: write, in: planned?.name)
                 }
         }
         let cached: [AgentTask] = openTasks(of: whole).filter(isPlan)
@@ -220,6 +221,16 @@ extension WriteJudge {
             if let task = try live.map(AgentTask.init(json:)), isPlan(task) { return task }
         }
         return nil
+    }
+}
+
+extension AgentTask {
+    /// Whether the target of an admitted step has changed in a field that the plan does not show. The task will fail when its
+    /// controller sees that, so no command may begin under it.
+    fileprivate func isOutdated(by write: ObjectWrite, in step: String?) -> Bool {
+        guard let requested = spec.writes.first(where: { $0.name == step }), let admitted = admitted(requested)
+        else { return false }
+        return ObjectWrite.progress(of: requested, admitted: admitted, live: write.stored) == .changed
     }
 }
 
@@ -241,6 +252,13 @@ extension AgentWrite {
 extension WriteReview {
     var releaseStatus: String { (object ?? oldObject)?[path: "metadata", "labels", "status"]?.stringValue ?? "" }
     var earlierReleaseStatus: String { oldObject?[path: "metadata", "labels", "status"]?.stringValue ?? "" }
+
+    var recordsHelmResult: Bool {
+        guard isOfHelmHistory, object != nil else { return false }
+        return earlierReleaseStatus.hasPrefix("pending-")
+            ? ["failed", "deployed"].contains(releaseStatus)
+            : earlierReleaseStatus == "deployed" && releaseStatus == "superseded"
+    }
 
     /// The type of a Secret cannot change, so either version of it will do.
     var isOfHelmHistory: Bool {

@@ -120,7 +120,7 @@ extension AgentTask {
         }
     }
 
-    fileprivate func admitted(_ write: RequestedWrite) -> AdmittedTarget? {
+    func admitted(_ write: RequestedWrite) -> AdmittedTarget? {
         status.admission?.targets.first { $0.change == write.name }
     }
 }
