@@ -63,7 +63,8 @@ extension ClusterSession {
             // This also deletes all objects of the kind, which takes time.
             guard kind == .customResourceDefinition else { continue }
             let found = try await wait(for: kind, namespace: nil, name: key.name, limit: .seconds(60)) { $0 == nil }
-            guard found.isSatisfied else {
+            // On a busy machine, the time can be up before the watch has reported the deletion.
+            guard found.object == nil else {
                 throw ClientError(
                     .conflict,
                     """
