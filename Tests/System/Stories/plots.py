@@ -57,6 +57,8 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("larger-pods", "larger-ordinals", "larger-revision")},
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range", "young-pods", "annotated-undo")},
     **{name: Plot("chart", name) for name in ("reloaded-release", "annotated-release", "halted-release")},
+    **{name: Plot("chart", name) for name in ("added-job", "random-chart")},
+    "undone-access": Plot("rollout", "undone-access"),
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     **{name: Plot("chart", name) for name in ("budgeted-autoscaler", "hotfix", "merged-lists", "shared-lists")},
     **{name: Plot("chart", name) for name in ("changed-port", "scaled-by-hand", "adopted-objects", "duplicate-keys")},

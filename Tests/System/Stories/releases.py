@@ -572,6 +572,26 @@ class ChartStory(ReleaseStory):
         text = self.helm(*command)
         require("failed to create" in text and "interlock wait" in text, f"helm upgrade: {text}")
 
+    def added_job(self):
+        """A Job that is no hook and has no labels, which the API server would fill in if Helm did not."""
+        self.save(self.web)
+        self.install_under_limit(1)
+        job = self.workload("Job", "migration", size=1, gpus=0)
+        del job["metadata"]["labels"]
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, job, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        until("the request has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+
+    def random_chart(self):
+        """No approval can apply to it, so the agent must learn why."""
+        self.save(self.web)
+        self.install_under_limit(1)
+        self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
+        self.save(self.web, self.hook)
+        self.expect("but this attempt differs from it", "upgrade", "web", self.chart)
+
     def halted_release(self):
         self.save_bad_upgrade()
 

@@ -54,18 +54,38 @@ class RolloutStory(Team):
         self.set_image(self.agent, item, "1")
         self.note = "the ready pod stayed"
 
+    def expect_undo(self, item, patch, *options):
+        """A person rolls out a bad revision, and the agent returns without an approval."""
+        self.admin.patch(item, patch, media="strategic-merge-patch+json")
+        until("the rollout is stuck", lambda: self.status(item)["replicas"] == 2)
+        with self.world.uptime:
+            identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
+            # kubectl does not repeat a write that a new leader refuses.
+            patiently(lambda: self.agent.patch(item, {"metadata": {"labels": {"probe": "1"}}}))
+            run("kubectl", "rollout", "undo", "deployment/chat", *options, *identity)
+        until("the bad pod is gone", lambda: self.status(item)["replicas"] == 1)
+        self.note = "the undo passed"
+
     def annotated_undo(self):
         """kubectl also restores the annotations of a revision, where CI often records its commit."""
         item = self.server("chat", 1, gpus=0)
-        for tag, revisions in ("2-bad", ["--to-revision=1"]), ("3-bad", []):
+        for tag, options in ("2-bad", ["--to-revision=1"]), ("3-bad", []):
             patch = {"metadata": {"annotations": {"example.com/commit": tag}}, "spec": image(tag)}
-            self.admin.patch(item, patch, media="strategic-merge-patch+json")
-            until("the rollout is stuck", lambda: self.status(item)["replicas"] == 2)
-            with self.world.uptime:
-                identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
-                run("kubectl", "rollout", "undo", "deployment/chat", *revisions, *identity)
-            until("the bad pod is gone", lambda: self.status(item)["replicas"] == 1)
-        self.note = "both returns passed"
+            self.expect_undo(item, patch, *options)
+
+    def undone_access(self):
+        """The working revision has an account that no policy lists, and a label that a Service selects."""
+        item = self.workload("Deployment", "chat", size=1, gpus=0)
+        item["spec"]["template"]["metadata"] = {"labels": {"role": "chat", "version": "1"}}
+        item["spec"]["template"]["spec"]["serviceAccountName"] = "old"
+        service = make("Service", "chat", self.name, spec={"selector": {"version": "1"}, "ports": [{"port": 80}]})
+        for other in make("ServiceAccount", "old", self.name), service, item:
+            self.admin.create(other)
+        until("its pod is ready", lambda: self.status(item).get("readyReplicas"))
+        spec = image("2-bad")
+        spec["template"]["metadata"] = {"labels": {"version": "2"}}
+        spec["template"]["spec"]["serviceAccountName"] = "default"
+        self.expect_undo(item, {"spec": spec})
 
     def autoscale(self, most):
         self.admin.create(self.scaler_of("chat", most, least=2))

@@ -5,7 +5,12 @@ import KubeCore
 extension EffectSearch {
     mutating func searchRepair() -> Repair? {
         guard change.before != nil else { return isRunOfCronJob() ? .run : nil }
-        guard change.changesTemplate, !change.state.isUndo, change.revisionQuery != nil, let live = livePods() else {
+        let (old, new): (PodView, PodView) = (PodView.template(in: change.before), PodView.template(in: change.after))
+        // `UndoRollout` covers the fields of a template, but not the access that its labels and its account give.
+        let isPlainUndo: Bool =
+            change.state.isUndo && old.labels == new.labels
+            && old.spec["serviceAccountName"] == new.spec["serviceAccountName"]
+        guard change.changesTemplate, !isPlainUndo, change.revisionQuery != nil, let live = livePods() else {
             return nil
         }
         let ready = Set(live.pods.filter(\.isReady).map(\.revision))

@@ -126,7 +126,7 @@ final class DecodedChange: @unchecked Sendable {
         unlisted.removeAll(where: review.covered.contains)
         harms =
             found.filter {
-                !($0.isOwnWork && review.lists(.revert)) && !(hasAccessOfCronJob && $0.effect.type == .accessGained)
+                !($0.isOwnWork && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)
             }.map(\.effect) + gainedAccess(through: unlisted)
     }
 
@@ -140,8 +140,8 @@ final class DecodedChange: @unchecked Sendable {
         if outsideOfGrant == nil, grantGaps.isEmpty { allowances = .granted } else { apply(AllowanceReview()) }
     }
 
-    /// Whether a policy lets this Job have the labels and the service account of its CronJob.
-    var hasAccessOfCronJob: Bool { repair == .run && allowances.lists(.repair) }
+    /// Whether a policy lets its pods have the labels and the service account of their CronJob, or of the last ready revision.
+    var hasAccessOfRepair: Bool { [.run, .revision].contains(repair) && allowances.lists(.repair) }
 
     var sum: StepSum? { sums.first }
 

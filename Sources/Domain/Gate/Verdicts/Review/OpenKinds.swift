@@ -30,7 +30,7 @@ enum OpenKinds {
                 matching.flatMap(\.policy.allowances.entries).filter { $0.applies(to: kind) }
                 .flatMap(\.allowance.serviceAccounts)
                 + (change.change.state.isGranted ? input.request.grant?.status.terms.serviceAccounts ?? [] : [])
-            let earlier = (change.hasAccessOfCronJob ? change.pods : change.podsBefore)?.serviceAccounts ?? []
+            let earlier = (change.hasAccessOfRepair ? change.pods : change.podsBefore)?.serviceAccounts ?? []
             return (change.pods?.serviceAccounts ?? []).filter { !earlier.contains($0) && !allowed.matchesName($0) }.map
             { account in
                 denial(

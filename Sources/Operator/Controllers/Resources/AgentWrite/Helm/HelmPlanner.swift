@@ -167,7 +167,10 @@ struct HelmPlanner: Sendable {
 
     /// As Helm's own manager, so that the API server removes the fields that Helm 4 no longer applies.
     private func dryRun(_ reference: ResourceReference, _ manifest: JSONValue) async throws -> JSONValue {
-        try await account.ifNeeded { try await client.dryRun(reference, manifest, as: "helm", isForced: true) }
+        // Helm adds this label when it writes an object. A Job without any label would get those of its pods instead.
+        let label: JSONValue = ["metadata": ["labels": ["app.kubernetes.io/managed-by": "Helm"]]]
+        let object: JSONValue = manifest.isHelmHook ? manifest : manifest.merging(patch: label)
+        return try await account.ifNeeded { try await client.dryRun(reference, object, as: "helm", isForced: true) }
     }
 
     private enum Place {

@@ -154,6 +154,11 @@ extension WriteJudge {
                     "The request omits what only its rollback does, because a policy or a limit does not allow that."
                 )
             }
+            if earlier == nil, let unused = unusedApproval(ofCommand: whole) {
+                verdict.advice.append(
+                    "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. If the chart renders a random value or the time, pass a fixed value, or no approval will ever apply."
+                )
+            }
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
         }
         if verdict.outcome == .denied, whole.request.changesPodsAndAutoscaler {
@@ -201,6 +206,12 @@ extension WriteJudge {
         guard !others.isEmpty, others.count < whole.parts.count else { return others.isEmpty }
         let rest: AgentWrite = try await request(for: others, titled: whole.task.spec.objective, sentWith: record)
         return try await openTask(forAllOf: rest)?.status.phase == .applying || preview(rest).passes
+    }
+
+    private func unusedApproval(ofCommand whole: AgentWrite) -> AgentTask? {
+        openTasks(of: whole).first {
+            $0.spec.objective == whole.task.spec.objective && $0.status.phase == .applying && !$0.status.hasBegunWrites
+        }
     }
 
     /// The open task that has all these writes, and has allowed none of them yet.
