@@ -51,6 +51,32 @@ struct AgentWorkTests {
         #expect(world.list.leases.count == 1)
     }
 
+    @Test("a reading between the verdict on a rollback and its write does not turn it into a person's change")
+    func readBeforeRollback() throws {
+        var (world, cluster) = (try WriteWorld(), LeaseWorld(.deployment))
+        func web(_ replicas: Int) -> JSONValue {
+            let metadata: JSONValue = ["resourceVersion": "1", "annotations": ["interlock.dev/lease": "1h"]]
+            return WriteWorld.web(replicas: replicas, ["metadata": metadata])
+        }
+        world.record(world.request(ObjectWrite(from: nil, to: web(1))))
+        (cluster.now, cluster.live, cluster.lease) = (world.now, web(1), try #require(world.list.leases.first))
+        cluster.step()
+        world.list.leases = [cluster.lease]
+        var rollback = world.request(ObjectWrite(from: web(1), to: web(4)))
+        (rollback.changes[0].direct, rollback.changes[0].state.isWrittenAtOnce) = (nil, true)
+        world.record(rollback)
+        cluster.lease = try #require(world.list.leases.first)
+        cluster.step()
+        // The rollback returns the field to its earlier manager.
+        cluster.write(["replicas": 4], as: "kubectl-scale")
+        cluster.live["metadata"]?["resourceVersion"] = "2"
+        cluster.step()
+        #expect(cluster.lease.endedAt == nil, "\(cluster.lease.message ?? "")")
+        cluster.write(["replicas": 5], as: "kubectl-scale")
+        cluster.step()
+        #expect(cluster.lease.isForeign == true)
+    }
+
     @Test("a task does not start a Job that a person has ended beforehand")
     func unstarted() {
         var world = PodWorld()

@@ -44,6 +44,8 @@ package struct WorkloadState: Sendable, Hashable {
     package var managers: ObjectManagers = ObjectManagers()
 
     var resourceVersion: String?
+    /// Whether Interlock writes the change right after the verdict, and only to that version, as it does in a rollback.
+    package var isWrittenAtOnce: Bool = false
     /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
     package var plannedLease: DurationString?
     /// The gate sets these two.

@@ -46,7 +46,7 @@ extension [WorkloadLease] {
                 if lease.dueAt != nil || lease.postponedUntil != nil { lease.withdrawEnd() }
             }
             lease.pendingUntil = pendingUntil
-            lease.version = change.direct == nil ? nil : change.state.resourceVersion
+            lease.version = change.replacesVersion ? change.state.resourceVersion : nil
             lease.lastingShare = decoded.workload?.lastingShare
             if let grant = request.grant, change.state.isGranted {
                 (lease.task, lease.endsWithTask, lease.grant) = (grant.task, true, grant.status.id)
@@ -148,7 +148,7 @@ extension WorkloadLease {
         }
         guard ending.isRaised(by: change) else { return }
         guard endedAt != nil else {
-            if change.direct != nil {
+            if change.replacesVersion {
                 (pendingUntil, version) = (now + WorkloadList.writeTime, change.state.resourceVersion)
             }
             return
@@ -191,4 +191,10 @@ extension WorkloadLease {
         uid = entry.uid
         ending = entry.ending ?? WorkloadEnding()
     }
+}
+
+extension TargetChange {
+    /// Whether its target keeps its present version until it is written. A reading of that version must not replace what the
+    /// lease has noted about the change, or the change would later pass for a person's.
+    fileprivate var replacesVersion: Bool { direct != nil || state.isWrittenAtOnce }
 }

@@ -130,6 +130,7 @@ struct WriteGate: Sendable {
         var change: ChangeRequest = admission.request(of: task, for: write.changes)
         // A rollback does not renew the task's lease.
         change.lease = nil
+        for index in change.changes.indices { change.changes[index].state.isWrittenAtOnce = true }
         let request = AdmissionRequest(.write, of: task, change: change, basis: .admittedTask(write.purpose, agent))
         guard
             case .failure(let stop) = try await AdmissionPipeline(admission: admission, ledgers: ledgers).hold(
