@@ -66,6 +66,8 @@ struct AgentWorkTests {
         (rollback.changes[0].direct, rollback.changes[0].state.isWrittenAtOnce) = (nil, true)
         world.record(rollback)
         cluster.lease = try #require(world.list.leases.first)
+        // Under a grant, the end stops the whole workload, so the one replica is already work of the lease.
+        (cluster.lease.ending.patch, cluster.lease.ending.isCreated) = (["replicas": 0], true)
         cluster.step()
         // The rollback returns the field to its earlier manager.
         cluster.write(["replicas": 4], as: "kubectl-scale")
