@@ -51,6 +51,29 @@ class RollbackStory(GrantStory):
         self.expect_steady(time.time() + 10, lambda: self.pods() == 4, "the earlier pods do not run")
         self.revoke(size=4)
 
+    def later_step(self, kind="Deployment"):
+        """A task's later step enlarges a running workload, so nothing else can take that room meanwhile."""
+        self.begin(gpus=4)
+        self.ready_pods(1, grace=1)
+        check = self.workload("Job", "check", size=1, gpus=0)
+        target, spec = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}, {"replicas": 3}
+        if kind != "Deployment":
+            spec = {"scaleTargetRef": target, "minReplicas": 3, "maxReplicas": 3}
+            target = {"apiVersion": "autoscaling/v2", "kind": kind, "name": "server"}
+        task = self.request("grow", changes=[self.step(check), {"name": "grow", "target": target, "spec": spec}])
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        until("the grant counts the step", lambda: self.status(self.grant)["grant"]["gpus"] >= 3, every=1)
+        self.expect_steady(time.time() + 30, lambda: self.status(self.grant)["grant"]["gpus"] >= 3, "its room is free")
+        self.refused(lambda: self.agent.create(self.named("Job", "next", size=3)), "would have 6 GPUs")
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=0)
+        until("the task has succeeded", lambda: self.status(task)["phase"] == "Succeeded", every=1)
+        self.passes(self.named("Job", "next"))
+        self.revoke(size=4)
+
+    def later_autoscaler(self):
+        self.later_step("HorizontalPodAutoscaler")
+
     def unleased_rollback(self):
         server = self.person.create(self.named("Deployment", "server", size=2))
         patch = {"metadata": {"annotations": {"interlock.dev/lease": "1h"}}, "spec": {"replicas": 3}}

@@ -160,13 +160,15 @@ package struct LeaseStep: Sendable {
 
     /// - Returns: whether the end stays.
     private mutating func settle(_ live: JSONValue, _ pods: LeasedPods?, _ reading: LeaseReading) -> Bool {
-        (lease.pendingUntil, lease.version) = (nil, nil)
+        (lease.pendingUntil, lease.version) = (reading.awaitsTask ? lease.pendingUntil : nil, nil)
         if lease.grant != nil {
             // Kubeflow can leave workers running after a job has ended, so only the pods show that its room is free.
             let isOver: Bool =
                 ["Succeeded", "Failed"].contains { live["status"].hasCondition($0) }
                 && reading.costs?.hasPods(of: lease) == false
-            lease.size = isOver && lease.kind.group == "kubeflow.org" ? LeasedSize() : reading.size ?? lease.size
+            let size: LeasedSize? =
+                reading.awaitsTask ? reading.size?.combined(with: lease.size, by: max) : reading.size
+            lease.size = isOver && lease.kind.group == "kubeflow.org" ? LeasedSize() : size ?? lease.size
             lease.graceSeconds = WorkloadEnding.pod(in: live["spec"])?["terminationGracePeriodSeconds"]?.integerValue
                 .map { Int(Int32(clamping: $0)) }
         }

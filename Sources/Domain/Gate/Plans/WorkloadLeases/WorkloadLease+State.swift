@@ -81,3 +81,18 @@ extension WorkloadLease {
             plural: kind.usualPlural)
     }
 }
+
+extension WorkloadLease {
+    /// Whether an admitted task has yet to write the workload, or an autoscaler that can be the workload's.
+    package func awaits(_ task: AgentTask) -> Bool {
+        // The ledger has an admission before the task's status does.
+        guard task.status.admission != nil || task.metadata.name == writer else { return false }
+        return task.spec.changes.contains { (change: TaskChange) -> Bool in
+            let phase: StepPhase = task.status.steps.first { $0.name == change.name }?.phase ?? .pending
+            guard phase == .pending || phase == .applying, change.operation == .apply else { return false }
+            let scaled: WorkloadID = JSONValue.object(change.content ?? [:]).scaleTarget ?? id
+            return WorkloadID(change.target.kind, change.target.name) == id
+                || (change.target.kind == .horizontalPodAutoscaler && scaled == id)
+        }
+    }
+}

@@ -19,6 +19,9 @@ extension [WorkloadLease] {
             guard change.through == nil else {
                 if let place = firstIndex(where: { $0.grant != nil && $0.isAbout(change, in: request.namespace) }) {
                     self[place].grow(to: decoded, input)
+                    if request.changes.allSatisfy({ $0.direct == nil }), self[place].from != nil {
+                        self[place].writer = input.asked.taskName
+                    }
                 }
                 continue
             }
