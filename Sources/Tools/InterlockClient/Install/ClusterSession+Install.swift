@@ -63,8 +63,7 @@ extension ClusterSession {
             // This also deletes all objects of the kind, which takes time.
             guard kind == .customResourceDefinition else { continue }
             let found = try await wait(for: kind, namespace: nil, name: key.name, limit: .seconds(60)) { $0 == nil }
-            // On a busy machine, the time can be up before the watch has reported the deletion.
-            guard found.object == nil else {
+            guard found.isSatisfied else {
                 throw ClientError(
                     .conflict,
                     """

@@ -14,20 +14,15 @@ extension ClusterSession {
         for kind: ResourceKind, namespace: String?, name: String, limit: Duration = .seconds(30),
         until holds: @escaping @Sendable (JSONValue?) -> Bool
     ) async throws -> Found {
-        let found = try await withThrowingTaskGroup(of: Bool.self) { group in
-            group.addTask {
-                try await follow(kind, namespace: namespace ?? "", name: name, until: holds)
-                return true
-            }
-            group.addTask {
-                try await Task.sleep(for: limit)
-                return false
-            }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await follow(kind, namespace: namespace ?? "", name: name, until: holds) }
+            group.addTask { try await Task.sleep(for: limit) }
             defer { group.cancelAll() }
-            return try await group.next() ?? false
+            try await group.next()
         }
+        // This read decides, because on a busy machine the time can be up before the watch has reported a change.
         let object = try await find(kind, namespace: namespace, name: name)
-        return Found(object: object, isSatisfied: found && holds(object))
+        return Found(object: object, isSatisfied: holds(object))
     }
 
     private func follow(
