@@ -588,9 +588,52 @@ class ChartStory(ReleaseStory):
         """No approval can apply to it, so the agent must learn why."""
         self.save(self.web)
         self.install_under_limit(1)
-        self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
+        self.web["spec"]["template"]["metadata"]["annotations"] = {"nonce": "{{randAlphaNum 8}}"}
         self.save(self.web, self.hook)
         self.expect("but this attempt differs from it", "upgrade", "web", self.chart)
+
+    def rolled_chart(self):
+        """Helm's manual recommends this annotation, whose value differs in each attempt."""
+        self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
+        self.save(self.web, self.hook)
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        self.expect_all_succeeded()
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
+    def expect_all_succeeded(self):
+        def phases():
+            tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+            return {task["status"]["phase"] for task in tasks}
+
+        until("all requests have succeeded", lambda: phases() == {"Succeeded"}, every=1)
+
+    def large_release(self):
+        """It changes more objects than a request holds, and still changes none of them before the last approval."""
+
+        def save(version):
+            data = {"version": version}
+            secrets = [make("Secret", f"secret-{n}", self.name, stringData=data) for n in range(45)]
+            self.save(self.web, *secrets, *(make("ConfigMap", f"map-{n}", self.name, data=data) for n in range(15)))
+
+        def versions():
+            items = self.admin.send("GET", self.admin.collection("ConfigMap", self.name))["items"]
+            return {item["data"]["version"] for item in items if item["metadata"]["name"].startswith("map-")}
+
+        save("1")
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        save("2")
+        command = "upgrade", "web", self.chart, "--atomic", "--timeout", "30s"
+        for _ in range(2):
+            text = self.helm(*command)
+            task = re.search(r"interlock wait (helm-\S+)", text)
+            require(task and versions() == {"1"}, f"it has begun without all approvals: {text[:2000]}")
+            self.admit(make("AgentTask", task[1], self.name))
+        text = self.helm(*command)
+        require("has been rolled back" in text and versions() == {"1"}, f"helm upgrade: {text[:2000]}")
 
     def halted_release(self):
         self.save_bad_upgrade()

@@ -10,6 +10,10 @@ package enum WrittenContent {
     /// `kubectl rollout restart` sets this annotation of the pod template to the present time.
     package static let restartAnnotation: String = "kubectl.kubernetes.io/restartedAt"
 
+    /// Helm's manual recommends a random value in this annotation of the pod template, so that every upgrade restarts the pods.
+    private static let rollAnnotation: String = "rollme"
+    static let anyValue: JSONValue = "(any)"
+
     package static let hookAnnotation: String = "helm.sh/hook"
 
     private static let recordedAnnotations: Set<String> = [
@@ -59,8 +63,8 @@ package enum WrittenContent {
         }
         // Charts put the digest of a random password there, to restart the pods when it changes.
         for (key, _) in object[path: "spec", "template", "metadata", "annotations"]?.objectValue ?? [:]
-        where key.hasPrefix("checksum/") {
-            object["spec"]?["template"]?["metadata"]?["annotations"]?[key] = "(any)"
+        where key.hasPrefix("checksum/") || key == rollAnnotation {
+            object["spec"]?["template"]?["metadata"]?["annotations"]?[key] = anyValue
         }
         return of(object, kind: kind)
     }
@@ -137,6 +141,18 @@ package enum WrittenContent {
             }
         }
         return pod
+    }
+
+    static func rollValue(of content: JSONValue) -> JSONValue? {
+        content[path: "spec", "template", "metadata", "annotations", rollAnnotation]
+    }
+
+    /// With a placeholder for the random value of a chart, if it has one.
+    static func withAnyRollValue(_ content: JSONValue) -> JSONValue {
+        guard rollValue(of: content) != nil else { return content }
+        var content: JSONValue = content
+        content["spec"]?["template"]?["metadata"]?["annotations"]?[rollAnnotation] = anyValue
+        return content
     }
 
     static func restartTime(of content: JSONValue) -> JSONValue? {

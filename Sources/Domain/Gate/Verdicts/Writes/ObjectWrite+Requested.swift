@@ -169,8 +169,10 @@ extension ObjectWrite {
         let scales = write.verb == .create || write.patch.contains { $0["path"] == "/spec/replicas" }
         let result: JSONValue = WrittenContent.setting(restartTime: nil, in: content)
         if isMarked(content, of: kind, by: admitted.before, withReplicas: scales) { return .unchanged }
-        return write.verb != .delete && isMarked(result, of: kind, by: admitted.after, withReplicas: scales)
-            ? .written : .changed
+        let isWritten: Bool = [result, WrittenContent.withAnyRollValue(result)].contains {
+            isMarked($0, of: kind, by: admitted.after, withReplicas: scales)
+        }
+        return write.verb != .delete && isWritten ? .written : .changed
     }
 }
 
@@ -238,7 +240,7 @@ extension ObjectWrite {
             WithheldUID.stored(admitted.uid, names: stored?[path: "metadata", "uid"]?.stringValue),
             WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
         else { return false }
-        return marks == (admitted.before, admitted.after)
+        return [self, asPredicted].contains { $0.marks == (admitted.before, admitted.after) }
     }
 
     /// Whether it leaves its target as the admitted write of a rollback would.

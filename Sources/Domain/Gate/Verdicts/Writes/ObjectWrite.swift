@@ -40,6 +40,16 @@ package struct ObjectWrite: Sendable, Hashable {
         self.init(.update, target, stored: old, after: after)
     }
 
+    /// The same write for every random value with which a chart restarts its pods, and for every order of its merged lists.
+    package var asPredicted: ObjectWrite {
+        guard verb == .update, let before, let after,
+            WrittenContent.rollValue(of: before) != WrittenContent.rollValue(of: after),
+            // If the target had the placeholder itself, the prediction would hide the restart.
+            WrittenContent.rollValue(of: before) != WrittenContent.anyValue
+        else { return inEarlierOrder }
+        return ObjectWrite(verb, target, stored: stored, after: WrittenContent.withAnyRollValue(after)).inEarlierOrder
+    }
+
     /// The same write for every order in which a merge can leave its lists, so that a prediction need not know that order.
     package var inEarlierOrder: ObjectWrite {
         guard verb == .update, IncidentalValues.occur(in: target.kind), let before, let after else { return self }
@@ -157,8 +167,7 @@ package struct ObjectWrite: Sendable, Hashable {
     package func isPlanned(as planned: PlannedChange) -> Bool {
         guard planned.verb == verb, planned.kind == target.kind, planned.target == target.name else { return false }
         if hasDigest(of: planned) { return true }
-        let reordered: ObjectWrite = inEarlierOrder
-        return reordered.after != after && reordered.hasDigest(of: planned)
+        return Set([inEarlierOrder, asPredicted]).contains { $0.after != after && $0.hasDigest(of: planned) }
     }
 
     private func hasDigest(of planned: PlannedChange) -> Bool {

@@ -233,11 +233,13 @@ struct WriteJudge: Sendable {
     }
 
     /// The change of one write, with what it depends on in the cluster.
-    func changes(of part: ObjectWrite, named name: String, in write: AgentWrite) async throws -> [TargetChange] {
+    func changes(of part: ObjectWrite, named name: String, in write: AgentWrite, knowing neighbors: Neighbors? = nil)
+        async throws -> [TargetChange]
+    {
         try await TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil).planning {
             try $0.changes(
                 of: part, named: name, isForApproval: false,
-                neighbors: write.review.subresource == "eviction" ? .ofEviction : Neighbors())
+                neighbors: write.review.subresource == "eviction" ? .ofEviction : neighbors ?? Neighbors())
         }
     }
 

@@ -58,16 +58,19 @@ struct HelmPlanner: Sendable {
         let writes: [ObjectWrite] = try await steps.mapConcurrently(write(for:)).compactMap(\.self).filter {
             !$0.isEmpty && !$0.isDeletionUnderWay
         }
-        guard writes.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
+        guard writes.count <= HelmStep.maximumChanged else { throw HelmGap.tooManyObjects }
         return writes
     }
 
     /// What the rollback does besides taking the writes back. It runs hooks of its own, and it restores the earlier manifests,
     /// from which the present objects can differ.
-    func rollback(after writes: [ObjectWrite]) async throws -> [ObjectWrite] {
-        let undone: [HelmStep] =
+    ///
+    /// - Parameter isCovered: whether an object belongs to the request with these writes.
+    func rollback(after writes: [ObjectWrite], where isCovered: (ChangeTarget) -> Bool) async throws -> [ObjectWrite] {
+        let all: [HelmStep] =
             rollbackHooks.map(HelmStep.hook)
             + ([.install, .upgrade].contains(command) ? steps : []).filter { !$0.isHook }
+        let undone: [HelmStep] = all.filter { isCovered(ChangeTarget(ofManifest: $0.manifest)) }
         return try await undone.mapConcurrently(rollback(of:)).compactMap(\.self).filter { other in
             !other.isEmpty
                 && !writes.contains { $0.target == other.target && ($0.marks == other.marks || other.reverses($0)) }
@@ -227,7 +230,7 @@ struct HelmPlanner: Sendable {
                 let merged = try ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
             {
                 return ObjectWrite(from: live, to: try await replace(merged).merging(patch: ["status": .null]))
-                    .inEarlierOrder
+                    .asPredicted
             }
             // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
             let removed: JSONValue? =
@@ -235,7 +238,7 @@ struct HelmPlanner: Sendable {
                 ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live, before: manifest)
             let result: JSONValue = try await ManifestPrediction.result(
                 of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
-            return ObjectWrite(from: live, to: result).inEarlierOrder
+            return ObjectWrite(from: live, to: result).asPredicted
         }
     }
 

@@ -101,7 +101,7 @@ struct HelmGap: Error {
 
     static let unreadable = HelmGap("its record cannot be read")
     static let tooManyValues = HelmGap("more than \(HelmParser.maximumValues) values would have to be read")
-    static let tooManyObjects = HelmGap("it changes more than \(RequestedWrite.maximumInTask) objects")
+    static let tooManyObjects = HelmGap("it changes more than \(HelmStep.maximumChanged) objects")
 }
 
 extension ChangeTarget {

@@ -9,6 +9,9 @@ enum HelmStep: Sendable {
     /// Helm deletes an earlier hook of the same name, and creates this one.
     case hook(JSONValue)
 
+    /// Each takes a read and a dry run, within the time of one review.
+    static let maximumChanged: Int = 200
+
     /// Helm also sets back what was changed without it. That is usual for workloads, so a few are planned in any case.
     private static let unchangedWorkloads: Int = 10
 
@@ -51,7 +54,7 @@ enum HelmStep: Sendable {
             } else if ["Deployment", "StatefulSet"].contains(manifest["kind"]) {
                 unchanged.append(step)
             }
-            guard changed.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
+            guard changed.count <= maximumChanged else { throw HelmGap.tooManyObjects }
         }
         let kept = Set(new.map(name))
         changed += old.filter { !kept.contains(name(of: $0)) }.map(delete)
@@ -60,7 +63,7 @@ enum HelmStep: Sendable {
         changed += try parser.objects(in: hooks).filter {
             $0.generatedName != nil || planned.insert(name(of: $0)).inserted
         }.map(hook)
-        guard changed.count <= RequestedWrite.maximumInTask else { throw HelmGap.tooManyObjects }
+        guard changed.count <= maximumChanged else { throw HelmGap.tooManyObjects }
         return changed + unchanged.prefix(unchangedWorkloads)
     }
 

@@ -107,16 +107,22 @@ extension WriteJudge {
         }
     }
 
-    private func request(
+    func request(
         for writes: [ObjectWrite], rollback: [ObjectWrite] = [], titled title: String, sentWith record: AgentWrite
     )
         async throws -> AgentWrite
     {
         var whole: AgentWrite = record.standing(
             for: writes, rollback: rollback, titled: title, in: context.cluster)
+        // Each update of a ConfigMap needs the same lists of workloads.
+        let configMaps: [ObjectWrite] = whole.parts.filter { $0.target.kind == .configMap && $0.verb == .update }
+        let shared: Neighbors? =
+            configMaps.count > 1
+            ? try await changes(of: configMaps[0], named: AgentWrite.name, in: whole).first?.state.neighbors : nil
         let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
             [whole] in
-            try await changes(of: $0.0, named: $0.1.name, in: whole)
+            try await changes(
+                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind == .configMap ? shared : nil)
         }
         whole.request.changes = found.flatMap(\.self)
         whole.request.isApprovedRollback =
@@ -128,8 +134,10 @@ extension WriteJudge {
     }
 
     /// Nil if all writes would pass: by the policies, as the steps of an admitted task, or as its way back.
-    private func refusal(of whole: AgentWrite, by planner: HelmPlanner, sentWith record: AgentWrite) async throws
-        -> WriteVerdict?
+    ///
+    /// - Parameter part: nil if `whole` has all writes of the command.
+    func refusal(of whole: AgentWrite, as part: HelmPart? = nil, by planner: HelmPlanner, sentWith record: AgentWrite)
+        async throws -> WriteVerdict?
     {
         let writes: [ObjectWrite] = whole.parts
         guard !writes.isEmpty else { return nil }
@@ -144,23 +152,28 @@ extension WriteJudge {
             verdict = preview(whole)
         }
         if verdict.passes { return nil }
-        if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
+        if writes.count > RequestedWrite.maximumInTask {
+            guard let refusal = try await refusal(inPartsOf: whole, verdict, by: planner, sentWith: record) else {
+                return nil
+            }
+            verdict = refusal
+        } else if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
             return nil
-        }
-        if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            let extended: AgentWrite? = try await withRollback(whole, by: planner, sentWith: record)
+        } else if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
+            let extended: AgentWrite? = try await withRollback(whole, as: part, by: planner, sentWith: record)
             if extended == nil {
                 verdict.advice.append(
                     "The request omits what only its rollback does, because a policy or a limit does not allow that."
                 )
             }
-            if earlier == nil, let unused = unusedApproval(ofCommand: whole) {
+            if earlier == nil, part == nil, let unused = unusedApproval(ofCommand: whole) {
                 verdict.advice.append(
                     "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. If the chart renders a random value or the time, pass a fixed value, or no approval will ever apply."
                 )
             }
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
         }
+        guard part == nil else { return verdict }
         if verdict.outcome == .denied, whole.request.changesPodsAndAutoscaler {
             verdict.advice.append(
                 "Helm writes a workload and its autoscaler separately, so limits count the larger pods with the higher maximum. Lower one of them in an earlier upgrade."
@@ -181,12 +194,15 @@ extension WriteJudge {
     /// The request with the writes that only its rollback makes, which the approval can cover only if it shows them.
     ///
     /// They may never happen, so they neither cause a request, nor get it denied. Nil if they would.
-    private func withRollback(_ whole: AgentWrite, by planner: HelmPlanner, sentWith record: AgentWrite) async throws
-        -> AgentWrite?
-    {
+    private func withRollback(
+        _ whole: AgentWrite, as part: HelmPart?, by planner: HelmPlanner, sentWith record: AgentWrite
+    ) async throws -> AgentWrite? {
         let rollback: [ObjectWrite]
-        do { rollback = try await planning(record) { try await planner.rollback(after: whole.parts) } } catch is HelmGap
-        {
+        do {
+            rollback = try await planning(record) {
+                try await planner.rollback(after: whole.parts) { part?.coversRollback(of: $0) ?? true }
+            }
+        } catch is HelmGap {
             return nil
         }
         guard !rollback.isEmpty else { return whole }
@@ -208,7 +224,7 @@ extension WriteJudge {
         return try await openTask(forAllOf: rest)?.status.phase == .applying || preview(rest).passes
     }
 
-    private func unusedApproval(ofCommand whole: AgentWrite) -> AgentTask? {
+    func unusedApproval(ofCommand whole: AgentWrite) -> AgentTask? {
         openTasks(of: whole).first {
             $0.spec.objective == whole.task.spec.objective && $0.status.phase == .applying && !$0.status.hasBegunWrites
         }
