@@ -192,6 +192,10 @@ struct PlannedDifferenceTests {
         let policy = shown(
             TargetKind(group: "networking.k8s.io", name: "NetworkPolicy"), ["ingress": [["ports": ports]]])
         #expect(!policy.contains("TCP") && policy.contains("UDP"))
+        let claim: JSONValue = ["spec": ["volumeMode": "Filesystem", "volumeName": "data"]]
+        let defaults = ServerDefaults(for: TargetKind(group: "", name: "PersistentVolumeClaim"))
+        let deleted = LineWriter.lines(of: Comparison.of(claim, nil).map(defaults.removed)).map(\.text)
+        #expect(deleted == ["spec:", "volumeName: data"])
     }
 
     @Test("a new object is shown exactly, in its order, from its task and its status")

@@ -47,8 +47,9 @@ extension ChangeDifference {
     }
 
     private static func lines(ofWrite content: [Comparison], _ planned: PlannedChange) -> [Line] {
-        LineWriter.lines(
-            of: planned.verb == .create ? content.map { ServerDefaults(for: planned.kind).removed(from: $0) } : content)
+        // In an update, a default that comes or goes can be the change itself.
+        guard planned.verb == .create || planned.verb == .delete else { return LineWriter.lines(of: content) }
+        return LineWriter.lines(of: content.map(ServerDefaults(for: planned.kind).removed))
     }
 
     /// Without the empty lists and maps that every object has for the gate.

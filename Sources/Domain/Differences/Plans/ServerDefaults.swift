@@ -56,6 +56,9 @@ struct ServerDefaults {
                 "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"],
             ], "/spec/ports": ["protocol": "TCP"],
         ],
+        "PersistentVolumeClaim": [
+            "/metadata": ["finalizers": ["kubernetes.io/pvc-protection"]], "/spec": ["volumeMode": "Filesystem"],
+        ],
         "NetworkPolicy.networking.k8s.io": [
             "/spec/ingress/ports": ["protocol": "TCP"], "/spec/egress/ports": ["protocol": "TCP"],
         ],
@@ -95,7 +98,7 @@ struct ServerDefaults {
         return places
     }
 
-    /// A new object as its author would have written it.
+    /// A new or deleted object as its author would have written it.
     func removed(from content: Comparison) -> Comparison { Self.pruned(marked(in: content)) }
 
     private static func pruned(_ content: Comparison) -> Comparison {
@@ -129,8 +132,8 @@ struct ServerDefaults {
                 if case .items(let items) = value.content, items.count == 1, let element = usual.arrayValue?.first {
                     (value, usual) = (items[0], element)
                 }
-                guard case .leaf(nil, let after) = value.content else { continue }
-                members[index].value.isDefault = after == Comparison.Value(json: usual)
+                guard case .leaf(let before, let after) = value.content, before == nil || after == nil else { continue }
+                members[index].value.isDefault = (before ?? after) == Comparison.Value(json: usual)
             }
             result.content = .members(members.filter { !$0.value.isDefault } + members.filter(\.value.isDefault))
             result.isDefault = !members.isEmpty && members.allSatisfy(\.value.isDefault)

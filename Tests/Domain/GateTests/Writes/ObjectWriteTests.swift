@@ -75,6 +75,20 @@ struct ObjectWriteTests {
         #expect(!ObjectWrite(from: web("AB", replicas: 4), to: web("BA")).reverses(scale))
     }
 
+    @Test("any new value of rollme is the same restart, but never the same as no restart")
+    func rollValue() {
+        func write(_ old: JSONValue, _ new: JSONValue) -> ObjectWrite {
+            func rolled(_ value: JSONValue, replicas: Int) -> JSONValue {
+                web("A", replicas: replicas).merging(
+                    patch: ["spec": ["template": ["metadata": ["annotations": ["rollme": value]]]]])
+            }
+            return ObjectWrite(from: rolled(old, replicas: 2), to: rolled(new, replicas: 4)).asPredicted
+        }
+        #expect(write("a", "b") == write("a", "c"))
+        #expect(write("a", "b") != write("a", "a"))
+        #expect(write("(any)", "b") != write("(any)", "(any)"))
+    }
+
     @Test("in a custom kind, an approval covers only the order that the approver saw")
     func customOrder() {
         func write(_ order: [JSONValue]) -> ObjectWrite {

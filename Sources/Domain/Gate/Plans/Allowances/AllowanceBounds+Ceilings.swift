@@ -20,7 +20,9 @@ extension AllowanceBounds {
             if isUnknown || (new.isUnlimited && after > (old.isUnlimited ? before : 0)) {
                 reasons.append("can have any number of \(unit), and so more than \(source)")
             } else if after > max(limit, before) {
-                reasons.append("results in \(after.factorText) \(unit), more than \(source)")
+                // Counts and amounts are cut off there, so that no input can overflow their products.
+                let bound: String = max(after, new.pods) >= Double(1 << 20) ? "at least " : ""
+                reasons.append("results in \(bound)\(after.factorText) \(unit), more than \(source)")
             }
         }
         check("gpus", ceilings.gpus.map(Double.init), "GPUs", \.gpus)
