@@ -594,8 +594,12 @@ class ChartStory(ReleaseStory):
 
     def rolled_chart(self):
         """Helm's manual recommends this annotation, whose value differs in each attempt."""
-        self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
-        self.save(self.web, self.hook)
+        schedule = self.workload("CronJob", "report", size=1, gpus=0)
+        # Each restart then stops the only pod, so the rollback needs the approval too.
+        schedule["spec"]["suspend"], self.web["spec"]["strategy"] = True, {"type": "Recreate"}
+        for owner in self.web, schedule["spec"]["jobTemplate"]:
+            owner["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
+        self.save(self.web, self.hook, schedule)
         self.expect("STATUS: deployed", "install", "web", self.chart)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart)
         self.expect_all_succeeded()

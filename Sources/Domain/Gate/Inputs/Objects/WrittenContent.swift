@@ -63,10 +63,10 @@ package enum WrittenContent {
         }
         // Charts put the digest of a random password there, to restart the pods when it changes.
         for (key, _) in object[path: "spec", "template", "metadata", "annotations"]?.objectValue ?? [:]
-        where key.hasPrefix("checksum/") || key == rollAnnotation {
+        where key.hasPrefix("checksum/") {
             object["spec"]?["template"]?["metadata"]?["annotations"]?[key] = anyValue
         }
-        return of(object, kind: kind)
+        return of(withAnyRollValue(object), kind: kind)
     }
 
     /// The content of a deleted object that its manifest creates again: without what the cluster has added since its creation.
@@ -144,15 +144,18 @@ package enum WrittenContent {
     }
 
     static func rollValue(of content: JSONValue) -> JSONValue? {
-        content[path: "spec", "template", "metadata", "annotations", rollAnnotation]
+        (content[path: "spec", "jobTemplate"] ?? content)[path: "spec", "template", "metadata", "annotations"]?[
+            rollAnnotation]
     }
 
     /// With a placeholder for the random value of a chart, if it has one.
     static func withAnyRollValue(_ content: JSONValue) -> JSONValue {
         guard rollValue(of: content) != nil else { return content }
-        var content: JSONValue = content
-        content["spec"]?["template"]?["metadata"]?["annotations"]?[rollAnnotation] = anyValue
-        return content
+        let patch: JSONValue = [
+            "spec": ["template": ["metadata": ["annotations": .object([rollAnnotation: anyValue])]]]
+        ]
+        return content.merging(
+            patch: content[path: "spec", "jobTemplate"] == nil ? patch : ["spec": ["jobTemplate": patch]])
     }
 
     static func restartTime(of content: JSONValue) -> JSONValue? {

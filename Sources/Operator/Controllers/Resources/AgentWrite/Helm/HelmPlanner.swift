@@ -223,14 +223,18 @@ struct HelmPlanner: Sendable {
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
         case .found(let reference, let live):
+            // A rollback does not render the chart again, so its random values are known.
+            func prediction(_ result: JSONValue) -> ObjectWrite {
+                let write = ObjectWrite(from: live, to: result)
+                return command == .rollback || !isApplied ? write.inEarlierOrder : write.asPredicted
+            }
             func replace(_ object: JSONValue) async throws -> JSONValue {
                 try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
             }
             if !isServerSide, let live,
                 let merged = try ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
             {
-                return ObjectWrite(from: live, to: try await replace(merged).merging(patch: ["status": .null]))
-                    .asPredicted
+                return prediction(try await replace(merged).merging(patch: ["status": .null]))
             }
             // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
             let removed: JSONValue? =
@@ -238,7 +242,7 @@ struct HelmPlanner: Sendable {
                 ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live, before: manifest)
             let result: JSONValue = try await ManifestPrediction.result(
                 of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
-            return ObjectWrite(from: live, to: result).asPredicted
+            return prediction(result)
         }
     }
 
