@@ -80,6 +80,7 @@ NAMED = {
     **{name: Plot("rollback", name) for name in ("ended-rollback", "crowded-rollback", "unleased-rollback")},
     **{name: Plot("rollback", name) for name in ("surging-rollback", "nested-rollback", "blue-green")},
     **{name: Plot("rollback", name) for name in ("exposing-task", "later-step", "later-autoscaler")},
+    "later-leased-step": Plot("rollback", "later-leased-step"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -54,7 +54,11 @@ class RollbackStory(GrantStory):
     def later_step(self, kind="Deployment"):
         """A task's later step enlarges a running workload, so nothing else can take that room meanwhile."""
         self.begin(gpus=4)
-        self.ready_pods(1, grace=1)
+        # Interlock returns the replicas to this manager after the step, as if a person had set them.
+        server = self.named("Deployment", "server")
+        server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 1
+        patiently(lambda: self.agent.named("kubectl").apply(server))
+        until("the pod is ready", lambda: self.status(server).get("readyReplicas"))
         check = self.workload("Job", "check", size=1, gpus=0)
         target, spec = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}, {"replicas": 3}
         if kind != "Deployment":
@@ -69,7 +73,31 @@ class RollbackStory(GrantStory):
         self.world.kubelets.finish(pod, code=0)
         until("the task has succeeded", lambda: self.status(task)["phase"] == "Succeeded", every=1)
         self.passes(self.named("Job", "next"))
+        self.refused(lambda: self.agent.create(self.named("Job", "last")), "would have 5 GPUs")
         self.revoke(size=4)
+        words = "all changes were applied"
+        self.expect_steady(time.time() + 10, lambda: self.status(task)["message"] == words, "the task blames others")
+
+    def later_leased_step(self):
+        """The same without a grant: the step must not take the end away from the agent's workload."""
+        server = self.named("Deployment", "server")
+        server["metadata"]["annotations"] = {"interlock.dev/lease": "1h"}
+        self.write(lambda: self.agent.named("kubectl").apply(server))
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
+        check = self.step(self.workload("Job", "check", size=1, gpus=0))
+        task = self.request("grow", changes=[check, {"name": "grow", "target": target, "spec": {"replicas": 2}}])
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        self.expect_steady(time.time() + 40, lambda: self.pods() == 1, "the step has begun")
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=0)
+        until("the task has succeeded", lambda: self.status(task)["phase"] == "Succeeded", every=1)
+
+        def is_kept():
+            events = self.admin.send("GET", self.admin.collection("Event", self.name))["items"]
+            return all(event["reason"] != "LeaseTakenOver" for event in events)
+
+        self.expect_steady(time.time() + 15, is_kept, "the step has passed for a person's change")
+        self.note = "the lease has stayed"
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

@@ -32,8 +32,8 @@ package struct LeaseReading: Sendable {
     package var isAdmittedAgain: Bool = false
     /// Whether pods of the lease have left the workload or outlived it, and run without an end.
     package var hasLeftPods: Bool = false
-    /// Whether a task has yet to write the workload or its autoscaler, for which the lease holds room in its grant.
-    package var awaitsTask: Bool = false
+    /// Those that have yet to write the workload or its autoscaler.
+    package var awaitedTasks: [AgentTask] = []
     /// The message of a halt that matches the workload.
     package var halt: String?
     /// Whether another lease of the namespace has just removed replicas, whose pods may still look ready.

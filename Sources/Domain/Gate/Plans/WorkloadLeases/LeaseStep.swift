@@ -160,14 +160,18 @@ package struct LeaseStep: Sendable {
 
     /// - Returns: whether the end stays.
     private mutating func settle(_ live: JSONValue, _ pods: LeasedPods?, _ reading: LeaseReading) -> Bool {
-        (lease.pendingUntil, lease.version) = (reading.awaitsTask ? lease.pendingUntil : nil, nil)
+        // The ledger has an admission before the task's status does.
+        let holdsRoom: Bool = reading.awaitedTasks.contains {
+            lease.grant != nil && ($0.status.admission != nil || $0.metadata.name == lease.writer)
+        }
+        (lease.pendingUntil, lease.version) = (holdsRoom ? lease.pendingUntil : nil, nil)
         if lease.grant != nil {
             // Kubeflow can leave workers running after a job has ended, so only the pods show that its room is free.
             let isOver: Bool =
                 ["Succeeded", "Failed"].contains { live["status"].hasCondition($0) }
                 && reading.costs?.hasPods(of: lease) == false
             let size: LeasedSize? =
-                reading.awaitsTask ? reading.size?.combined(with: lease.size, by: max) : reading.size
+                holdsRoom ? reading.size?.combined(with: lease.size, by: max) : reading.size
             lease.size = isOver && lease.kind.group == "kubeflow.org" ? LeasedSize() : size ?? lease.size
             lease.graceSeconds = WorkloadEnding.pod(in: live["spec"])?["terminationGracePeriodSeconds"]?.integerValue
                 .map { Int(Int32(clamping: $0)) }
@@ -178,7 +182,10 @@ package struct LeaseStep: Sendable {
         if lease.stoppedAt != nil, pods?.isRequeuedByPerson == true { takeover = .requeued }
         if earlier.uid == nil, earlier.from == nil, lease.ending.isUnknown(live["spec"]) { takeover = .replaced }
         guard let takeover else {
+            // A task returns its fields to their earlier managers, so only the noted size tells its write from a person's.
+            let noted: [String: Int] = reading.awaitedTasks.isEmpty ? [:] : lease.ending.sizes
             lease.ending.accept(live["spec"], at: now)
+            lease.ending.sizes.merge(noted, uniquingKeysWith: max)
             return true
         }
         leave(because: takeover, reading)

@@ -83,12 +83,11 @@ extension WorkloadLease {
 }
 
 extension WorkloadLease {
-    /// Whether an admitted task has yet to write the workload, or an autoscaler that can be the workload's.
+    /// Whether a task has yet to write the workload, or an autoscaler that can be the workload's.
     package func awaits(_ task: AgentTask) -> Bool {
-        // The ledger has an admission before the task's status does.
-        guard task.status.admission != nil || task.metadata.name == writer else { return false }
+        let steps: [StepStatus] = task.status.observedGeneration == task.metadata.generation ? task.status.steps : []
         return task.spec.changes.contains { (change: TaskChange) -> Bool in
-            let phase: StepPhase = task.status.steps.first { $0.name == change.name }?.phase ?? .pending
+            let phase: StepPhase = steps.first { $0.name == change.name }?.phase ?? .pending
             guard phase == .pending || phase == .applying, change.operation == .apply else { return false }
             let scaled: WorkloadID = JSONValue.object(change.content ?? [:]).scaleTarget ?? id
             return WorkloadID(change.target.kind, change.target.name) == id

@@ -2,6 +2,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import KubeRuntime
 import Providers
 
 /// Reads the workloads of one namespace for one pass over its leases, which share the lists.
@@ -21,6 +22,8 @@ actor LeaseReader {
         "LeaderWorkerSet": [("StatefulSet", "apps/v1")],
     ]
 
+    /// Those whose changes Interlock writes, as they were before any workload was read.
+    nonisolated let openTasks: [AgentTask]
     private let context: ControllerContext
     private let namespace: String
     private let listed: Set<String>
@@ -32,6 +35,8 @@ actor LeaseReader {
     /// - Parameter routine: leases that are read only to notice a takeover. Many of one kind share a list.
     init(_ context: ControllerContext, in namespace: String, routine: [WorkloadLease] = []) {
         (self.context, self.namespace) = (context, namespace)
+        openTasks = context.cluster.tasks.store.objects(in: namespace).filter { !$0.hasEnded }.compactMap(\.value)
+            .filter { !$0.spec.changes.isEmpty }
         let groups = Dictionary(grouping: routine.filter { Self.listableKinds.contains($0.kind.rawValue) }, by: \.kind)
         listed = Set(groups.values.filter { $0.count > Self.mostNarrowLists }.joined().map(\.orderKey))
     }

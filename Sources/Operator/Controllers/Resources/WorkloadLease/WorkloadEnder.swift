@@ -55,10 +55,8 @@ struct WorkloadEnder: Sendable {
     }
 
     private func read(term: LeaseStep.Term?) async throws -> LeaseReading {
-        // The task is read first, so that the workload has every write that the task reports.
-        let awaitsTask: Bool = awaitsTask
         var reading = LeaseReading(live: try await reader.workload(of: lease))
-        (reading.costs, reading.awaitsTask) = (costs, awaitsTask)
+        (reading.costs, reading.awaitedTasks) = (costs, reader.openTasks.filter(lease.awaits))
         guard let live = reading.live else {
             if lease.from != nil, lease.endedAt == nil { reading.hasLeftPods = try await hasLeftPods() }
             return reading
@@ -92,13 +90,6 @@ struct WorkloadEnder: Sendable {
             }
         }
         return reading
-    }
-
-    private var awaitsTask: Bool {
-        guard lease.grant != nil else { return false }
-        return context.cluster.tasks.store.objects(in: lease.namespace).contains { cached in
-            !cached.hasEnded && cached.value.map(lease.awaits) == true
-        }
     }
 
     private var list: WorkloadList {

@@ -21,7 +21,7 @@ extension TaskReconciler {
         guard !changes.isEmpty, status.conditions[ConditionType.reverted] == nil,
             let ended = status.session?.lastProgressAt, now - ended < Self.reversalWindow
         else { return update }
-        for change in changes {
+        for change in changes where !isTakenBack(change, in: task.key.namespace, after: now - ended) {
             guard let reversal = try await reversal(of: change, by: task) else { continue }
             let generation = task.metadata.generation
             update.status.enter(.succeeded, message: reversal.message, generation: generation, at: now)
@@ -32,6 +32,14 @@ extension TaskReconciler {
         }
         update.outcome = .after(min(max((now - ended) / 10, .seconds(2)), .seconds(600)))
         return update
+    }
+
+    /// Whether Interlock itself has ended the target. The ledger keeps such a lease for an hour.
+    private func isTakenBack(_ change: PlannedChange, in namespace: String, after age: Duration) -> Bool {
+        let lease: WorkloadLease? = context.cluster.workloadLeases.last {
+            $0.namespace == namespace && $0.kind == change.kind && $0.name == change.target
+        }
+        return lease.map { $0.dueAt != nil } ?? (change.lease != nil && age > .seconds(3_600))
     }
 
     private func reversal(of change: PlannedChange, by task: AgentTask) async throws -> Reversal? {
