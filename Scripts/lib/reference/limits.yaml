@@ -184,7 +184,7 @@ Direct writes:
   source: [RequestedWrite.swift, 'maximumInTask: Int = ']
   past: error
 - what: changed objects and hooks in a Helm command
-  source: [RequestedWrite.swift, 'maximumInTask: Int = ']
+  source: [HelmStep.swift, 'maximumChanged: Int = ']
   past: its objects are judged one at a time
 - what: size of a Helm release record, uncompressed
   source: [Helm/HelmRelease.swift, 'maximumBytes: Int = ']

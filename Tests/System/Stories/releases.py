@@ -607,6 +607,22 @@ class ChartStory(ReleaseStory):
         self.save(self.web, self.hook)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
 
+    def rolled_rollback(self):
+        """Only the automatic rollback requires approval, and another upgrade would outdate that."""
+        self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
+        spec = {"selector": self.web["spec"]["selector"]["matchLabels"], "ports": [{"name": "http", "port": 80}]}
+        service = make("Service", "web", self.name, spec=spec)
+        self.save(self.web, service)
+        self.install_under_limit(1)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        spec["ports"].append({"name": "metrics", "port": 9090})
+        self.save(self.web, service)
+        text = self.helm("upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
+        require("allowed once: helm rollback web 1 -n" in text, f"helm upgrade: {text}")
+        self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", text)[1], self.name))
+        text = self.helm("rollback", "web", 1)
+        require("Rollback was a success" in text, f"helm rollback: {text}")
+
     def expect_all_succeeded(self):
         def phases():
             tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]

@@ -133,7 +133,10 @@ extension WriteJudge {
     }
 
     /// Creates the task for a write, unless there is one, and tells the agent how to wait for it.
-    func askForApproval(of write: AgentWrite, _ verdict: WriteVerdict, existing: AgentTask?) async throws
+    ///
+    /// - Parameter command: that makes the write, if the agent should not repeat its own.
+    func askForApproval(of write: AgentWrite, _ verdict: WriteVerdict, existing: AgentTask?, command: String? = nil)
+        async throws
         -> WriteVerdict
     {
         var key = existing?.key ?? write.task.key
@@ -175,7 +178,10 @@ extension WriteJudge {
             #"To tell the approver why, run: kubectl patch \#(task) \#(place) --type=merge -p '{"spec":{"justification":"YOUR REASON"}}'"#,
             "Next, run: interlock wait \(key.name) \(place)",
             "Or, with kubectl alone: kubectl wait \(task) \(place) --for=jsonpath='{.status.phase}'=Applying --timeout=10m",
-            "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It is then allowed once.",
+            command.map {
+                "When it is approved, run this within \(WriteMachine.timeout), and it is allowed once: \($0)"
+            }
+                ?? "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It is then allowed once.",
         ]
         return verdict
     }

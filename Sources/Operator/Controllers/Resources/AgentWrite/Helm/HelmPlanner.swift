@@ -16,6 +16,7 @@ struct HelmPlanner: Sendable {
     private static let longestSearch: Int = 20
 
     let command: HelmRelease.Command
+    let restoredRevision: Int?
     private let client: ReadingClient
     /// For the dry runs.
     private let account: ConfinedAccount
@@ -37,6 +38,7 @@ struct HelmPlanner: Sendable {
         (client, account) = (context.client, context.account(.planning))
         (policies, self.namespace) = (context.cluster.policySetNow, namespace)
         (self.command, isServerSide) = (command, release.isServerSide)
+        restoredRevision = command == .rollback ? release.restoredRevision : nil
         let (before, failed, hooks) = try await manifests(before: release)
         let steps: [HelmStep] = try HelmStep.all(
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,

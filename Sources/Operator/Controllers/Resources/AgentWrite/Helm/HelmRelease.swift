@@ -28,6 +28,8 @@ struct HelmRelease: Sendable {
 
     let name: String
     let revision: Int
+    /// The revision that a rollback returns to.
+    let restoredRevision: Int?
     /// Whether Helm uses server-side apply, as Helm 4 does by default.
     let isServerSide: Bool
     /// The YAML documents of its manifest, unparsed, because most of them do not change.
@@ -43,6 +45,8 @@ struct HelmRelease: Sendable {
         self.name = name
         isServerSide = record["apply_method"] == "ssa"
         self.revision = Int(clamping: revision)
+        restoredRevision = record[path: "info", "description"]?.stringValue?.wholeMatch(of: #/Rollback to (\d+)/#)
+            .flatMap { Int($0.1) }
         documents = try HelmDocument.all(in: record["manifest"]?.stringValue ?? "")
         hooks = (record["hooks"]?.arrayValue ?? []).map {
             ($0["events"]?.arrayValue ?? [], $0["manifest"]?.stringValue ?? "")

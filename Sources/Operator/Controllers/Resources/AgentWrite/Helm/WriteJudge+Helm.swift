@@ -171,7 +171,11 @@ extension WriteJudge {
                     "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. If the chart renders a random value or the time, pass a fixed value, or no approval will ever apply."
                 )
             }
-            verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier)
+            // If the rollback is automatic, repeating its upgrade could change the objects again, and outdate the approval.
+            let command: String? = planner.restoredRevision.map {
+                "helm rollback \(record.release.name) \($0) -n \(record.namespace)"
+            }
+            verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier, command: command)
         }
         guard part == nil else { return verdict }
         if verdict.outcome == .denied, whole.request.changesPodsAndAutoscaler {
