@@ -23,6 +23,11 @@ struct RoutineRequest {
     /// Throws unless the operation exists for the target.
     func confirm() throws {
         guard fits(operation) else { throw unfit }
+        guard target.kind.kind != "Job" || target.kind.group != "batch" else {
+            throw ClientError(
+                .invalid,
+                "a task cannot change an existing Job; patch it with kubectl, or run a new one with request_change")
+        }
         guard
             target.kind.kind == GPUNodePool.kind.kind || [.scale, .resume].contains(operation)
                 || [nil, .null, ""].contains(arguments["lease"])
