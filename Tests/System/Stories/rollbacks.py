@@ -99,6 +99,38 @@ class RollbackStory(GrantStory):
         self.expect_steady(time.time() + 15, is_kept, "the step has passed for a person's change")
         self.note = "the lease has stayed"
 
+    def synced_task(self):
+        """The sync tool owns the replicas only as a default, and later syncs another field."""
+        server = self.named("Deployment", "server")
+        del server["spec"]["replicas"]
+        tool = self.person.named("argocd-controller")
+        path = tool.collection("Deployment", self.name) + "?fieldManager=argocd-controller"
+        tool.send("POST", path, server)
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
+        self.request("grow", changes=[{"name": "grow", "target": target, "spec": {"replicas": 2}}], lease="1m")
+        until("the leased pods run", lambda: self.status(server).get("readyReplicas") == 2)
+        tool.patch(server, {"spec": {"minReadySeconds": 1}})
+        until("the lease has ended", lambda: self.admin.get(server)["spec"]["replicas"] == 1, seconds=150, every=1)
+        self.note = "the leased replica is gone"
+
+    def waiting_task(self):
+        """A task that nobody has approved does not keep a person from taking a workload over."""
+        self.begin(gpus=4)
+        self.ready_pods(3, grace=1)
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
+        changes = [{"name": "slow", "target": target, "spec": {"minReadySeconds": 1}}]
+        changes.append({"name": "drop", "target": target | {"name": "other"}, "operation": "Delete"})
+        spec = {"agent": "bot", "objective": "Tidy up", "justification": "It is due today", "changes": changes}
+        task = patiently(lambda: self.agent.create(make("AgentTask", "tidy", self.name, spec=spec)))
+        until("the task waits", lambda: self.status(task).get("phase") == "AwaitingApproval")
+        server = make("Deployment", "server", self.name)
+        self.expect_steady(time.time() + 50, lambda: self.pods() == 3, "its pods do not run")
+        self.person.patch(server, {"spec": {"replicas": 1}})
+        until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == 1)
+        self.person.patch(server, {"spec": {"replicas": 3}})
+        until("it has left the grant", lambda: not self.status(self.grant)["grant"].get("gpus"))
+        self.note = "the person has taken it over"
+
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")
 

@@ -31,20 +31,32 @@ package enum TakenFields {
     ///
     /// Otherwise `helm upgrade` and `kubectl apply --server-side` would fail with a conflict, and the next plan would not
     /// know that a sync restores these fields.
-    package static func sharedWithManifests(_ managed: JSONValue?, before: JSONValue?, writer: String) -> JSONValue? {
+    ///
+    /// - Parameter leased: the patches with which leases end. A sync tool that owned their fields would have taken them over.
+    package static func sharedWithManifests(
+        _ managed: JSONValue?, before: JSONValue?, writer: String, leased: [JSONObject] = []
+    ) -> JSONValue? {
         let all = entries(managed)
         guard let taken = all.first(where: { $0["manager"]?.stringValue == writer })?["fieldsV1"] else {
             return managed
         }
         let owners = entries(before).compactMap { entry -> JSONObject? in
-            guard FieldManager(entry: .object(entry))?.hasManifest == true, let fields = entry["fieldsV1"] else {
-                return nil
-            }
+            guard let manager = FieldManager(entry: .object(entry)), manager.hasManifest, let fields = entry["fieldsV1"]
+            else { return nil }
             var part = entry
             if let others = difference(fields, taken) { part["fieldsV1"] = difference(fields, others) }
+            for patch in leased where manager.syncTool != nil && !patch.isEmpty {
+                part["fieldsV1"] = part["fieldsV1"].flatMap {
+                    difference($0, ["f:spec": Self.fields(of: .object(patch))])
+                }
+            }
             return part["fieldsV1"] == nil ? nil : part
         }
         return adding(owners, to: all)
+    }
+
+    private static func fields(of value: JSONValue) -> JSONValue {
+        .object(JSONObject((value.objectValue ?? [:]).map { ("f:" + $0.key, fields(of: $0.value)) }))
     }
 
     private static func adding(_ owners: [JSONObject], to entries: [JSONObject]) -> JSONValue {

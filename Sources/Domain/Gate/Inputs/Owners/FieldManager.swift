@@ -46,7 +46,9 @@ package struct FieldManager: Sendable, Hashable {
     var restores: FieldOwner.Restoration { Self.tools[name]?.restores ?? (isApplying ? .onApply : .unknown) }
 
     /// The name of the sync tool; nil for any other manager.
-    var syncTool: String? { name == "helm-controller" ? "Flux" : restores == .onSync ? Self.tools[name]?.name : nil }
+    package var syncTool: String? {
+        name == "helm-controller" ? "Flux" : restores == .onSync ? Self.tools[name]?.name : nil
+    }
 
     /// Whether it is a tool that writes only when somebody runs it.
     var isRunByPerson: Bool {

@@ -183,7 +183,9 @@ package struct LeaseStep: Sendable {
         if earlier.uid == nil, earlier.from == nil, lease.ending.isUnknown(live["spec"]) { takeover = .replaced }
         guard let takeover else {
             // A task returns its fields to their earlier managers, so only the noted size tells its write from a person's.
-            let noted: [String: Int] = reading.awaitedTasks.isEmpty ? [:] : lease.ending.sizes
+            let isJustNoted: Bool = lease.ending.knownAt.map { now - $0 < WorkloadList.writeTime } ?? false
+            let isAwaited: Bool = reading.awaitedTasks.contains { $0.status.admission != nil || isJustNoted }
+            let noted: [String: Int] = isAwaited ? lease.ending.sizes : [:]
             lease.ending.accept(live["spec"], at: now)
             lease.ending.sizes.merge(noted, uniquingKeysWith: max)
             return true

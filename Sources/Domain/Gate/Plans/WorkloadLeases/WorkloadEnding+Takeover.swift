@@ -105,6 +105,8 @@ extension WorkloadEnding {
     private func isClaimed(by tool: FieldWriter, in live: JSONValue) -> Bool {
         if isNew == true { return true }
         guard let rest = remainder(for: live["spec"]) else { return false }
+        // A task returns its fields to the tool, which proves nothing until the tool has written again.
+        if let time = tool.time, let knownAt, time < knownAt { return false }
         // A client-side apply does not come to own a field whose value it leaves. A manifest that is no JSON claims nothing.
         var manifest: JSONValue?
         if tool.owns(["metadata", "annotations", Self.lastApplied]), tool.hasWritten(after: knownAt) {

@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeCore
 import Logging
@@ -24,11 +25,16 @@ struct FieldManagerCleanup: Sendable {
     ) async {
         let writer = task.map(TaskFieldManager.name)
         let besides = task ?? ObjectKey(namespace: reference.key.namespace, name: "")
+        let uid: String? = object[path: "metadata", "uid"]?.stringValue
+        let leased: [JSONObject] = context.cluster.workloadLeases.filter { $0.uid == uid && $0.endedAt == nil }
+            .map(\.ending.patch)
         var latest: JSONValue? = object
         do {
             for _ in 0..<Self.attempts {
                 var managed = latest?[path: "metadata", "managedFields"]
-                if let writer { managed = TakenFields.sharedWithManifests(managed, before: before, writer: writer) }
+                if let writer {
+                    managed = TakenFields.sharedWithManifests(managed, before: before, writer: writer, leased: leased)
+                }
                 let cleaned = TakenFields.cleaned(managed, writer: writer) {
                     context.cluster.isActive(manager: $0, besides: besides)
                 }
