@@ -178,6 +178,22 @@ class ChartStory(ReleaseStory):
         self.save(self.web, self.hook, account, self.role)
         self.expect("has been uninstalled", "install", "web", self.chart, "--atomic", "--timeout", "10s")
 
+    def refused_cleanup(self):
+        """The install needs no approval, but the hooks of its automatic uninstall do."""
+        account = make("ServiceAccount", "cleanup", self.name, {"annotations": {"helm.sh/hook": "pre-delete"}})
+        self.role["metadata"]["annotations"] = {"helm.sh/hook": "post-delete"}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        for hook, advice in (self.role, "allowed once: helm uninstall web -n"), (account, "run helm uninstall instead"):
+            self.save(self.web, hook)
+            text = self.helm("install", "web", self.chart, "--atomic", "--timeout", "5s")
+            require(advice in text, f"helm install: {text}")
+            # A pre-delete hook is judged before the deletions, so it takes an approval of its own.
+            for _ in range(2):
+                if task := re.search(r"interlock wait (\S+)", text):
+                    self.admit(make("AgentTask", task[1], self.name))
+                    text = self.helm("uninstall", "web")
+            require("uninstalled" in text, f"helm uninstall: {text}")
+
     def returned_gpus(self):
         """The automatic rollback adds replicas while their predecessors are still terminating."""
         first, second = self.workload("Deployment", "a", 3), self.workload("Deployment", "b", 2)

@@ -53,6 +53,8 @@ extension EffectSearch {
         if loss.turnover.remaining == 0, loss.baseline.remaining > 0 {
             let pods: String = loss.ready == 1 ? "its only ready pod" : "its \(loss.ready) ready pods"
             return switch loss.cause {
+            case .deletion where loss.ready > 1:
+                "stops the last ready pod of its \(loss.kind.name) that other changes are certain to leave"
             case .deletion: "stops the last ready pod of its \(loss.kind.name)"
             case .fewerReplicas: "\(stops) \(pods)"
             case .rollout: "\(stops) \(pods) before a new one is ready"

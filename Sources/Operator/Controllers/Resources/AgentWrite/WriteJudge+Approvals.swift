@@ -183,6 +183,11 @@ extension WriteJudge {
             }
                 ?? "When it is approved, repeat exactly this command within \(WriteMachine.timeout). It is then allowed once.",
         ]
+        // Helm runs such a hook before it writes a record, so the release is unknown here.
+        let events: JSONValue? = write.write.after?[path: "metadata", "annotations", WrittenContent.hookAnnotation]
+        if events?.stringValue?.contains("pre-delete") == true {
+            verdict.advice.append("If Helm was removing a failed install, run helm uninstall instead.")
+        }
         return verdict
     }
 

@@ -171,10 +171,7 @@ extension WriteJudge {
                     "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. If the chart renders a random value or the time, pass a fixed value, or no approval will ever apply."
                 )
             }
-            // If the rollback is automatic, repeating its upgrade could change the objects again, and outdate the approval.
-            let command: String? = planner.restoredRevision.map {
-                "helm rollback \(record.release.name) \($0) -n \(record.namespace)"
-            }
+            let command: String? = record.helmRecovery(restoring: planner.restoredRevision)
             verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier, command: command)
         }
         guard part == nil else { return verdict }
@@ -271,6 +268,16 @@ extension AgentWrite {
         HelmRelease.Command(rawValue: review.releaseStatus).flatMap {
             write.verb == ($0 == .uninstall ? .update : .create) ? $0 : nil
         }
+    }
+
+    /// The command that does what Helm attempts after a failure; nil for any other record.
+    ///
+    /// Repeating a failed upgrade could change the objects again, which outdates the approval. A failed install cannot be repeated.
+    fileprivate func helmRecovery(restoring revision: Int?) -> String? {
+        if helmCommand == .uninstall, review.earlierReleaseStatus == "pending-install" {
+            return "helm uninstall \(release.name) -n \(namespace)"
+        }
+        return revision.map { "helm rollback \(release.name) \($0) -n \(namespace)" }
     }
 
     var release: HelmCommands.Release {
