@@ -113,6 +113,26 @@ class RollbackStory(GrantStory):
         until("the lease has ended", lambda: self.admin.get(server)["spec"]["replicas"] == 1, seconds=150, every=1)
         self.note = "the leased replica is gone"
 
+    def committed_size(self):
+        """A server-side apply of the leased size changes no value, so its manager keeps its earlier time."""
+        tool, server = self.person.named("kustomize-controller"), self.named("Deployment", "server")
+        spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "other"}, "maxReplicas": 2}
+        scaler = make("HorizontalPodAutoscaler", "other", self.name, spec=spec)
+        self.expect_steady(time.time() + 2, lambda: tool.apply(server) and tool.apply(scaler), "the sync has failed")
+        lease = {"metadata": {"annotations": {"interlock.dev/lease": "1h"}}}
+        self.write(lambda: self.agent.patch(server, lease | {"spec": {"replicas": 2}}))
+        self.write(lambda: self.agent.patch(scaler, lease | {"spec": {"minReplicas": 2, "maxReplicas": 3}}))
+        server["spec"]["replicas"], spec["maxReplicas"] = 2, 6
+        tool.apply(server)
+        tool.apply(scaler)
+
+        def takeovers():
+            events = self.admin.send("GET", self.admin.collection("Event", self.name))["items"]
+            return {event["involvedObject"]["kind"] for event in events if event["reason"] == "LeaseTakenOver"}
+
+        until("both are taken over", lambda: takeovers() == {"Deployment", "HorizontalPodAutoscaler"}, every=2)
+        self.note = "the committed sizes stay"
+
     def waiting_task(self):
         """A task that nobody has approved does not keep a person from taking a workload over."""
         self.begin(gpus=4)

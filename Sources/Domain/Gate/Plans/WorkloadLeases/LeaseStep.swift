@@ -204,7 +204,13 @@ package struct LeaseStep: Sendable {
             lease.message = "it was deleted, so its workload keeps the leased replicas"
         }
         // Its new pods may not run yet.
-        if lease.hourly ?? .zero == .zero { lease.hourly = reading.costs?.estimates[lease.id] }
+        let isStarting: Bool =
+            reading.live.map { $0.number(at: "status", "readyReplicas") < $0.number(at: "spec", "replicas") } ?? false
+        if lease.hourly ?? .zero == .zero || isStarting {
+            lease.hourly = [lease.hourly == .zero ? nil : lease.hourly, reading.costs?.estimates[lease.id]].compactMap(
+                \.self
+            ).max()
+        }
         lease.currency = lease.currency ?? reading.costs?.currency
     }
 

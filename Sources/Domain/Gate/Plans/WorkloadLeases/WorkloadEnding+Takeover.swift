@@ -105,8 +105,9 @@ extension WorkloadEnding {
     private func isClaimed(by tool: FieldWriter, in live: JSONValue) -> Bool {
         if isNew == true { return true }
         guard let rest = remainder(for: live["spec"]) else { return false }
-        // A task returns its fields to the tool, which proves nothing until the tool has written again.
-        if let time = tool.time, let knownAt, time < knownAt { return false }
+        // A task returns its fields to the tool, which proves nothing until the tool has written again. Only a server-side
+        // apply can come to own a field without a new time, by repeating its value.
+        if !tool.manager.isApplying, let time = tool.time, let knownAt, time < knownAt { return false }
         // A client-side apply does not come to own a field whose value it leaves. A manifest that is no JSON claims nothing.
         var manifest: JSONValue?
         if tool.owns(["metadata", "annotations", Self.lastApplied]), tool.hasWritten(after: knownAt) {
@@ -114,11 +115,13 @@ extension WorkloadEnding {
                 try? JSONValue(parsing: $0)
             }
         }
-        return JSONDifference.between(before: nil, after: rest).allSatisfy { field in
+        let claims: [Bool] = JSONDifference.between(before: nil, after: rest).map { field in
             let steps: [String] = ["spec"] + FieldPath(field.path).steps
             let committed: JSONValue? = Self.value(at: steps, in: manifest)
             return tool.owns(steps) || (committed != nil && committed == Self.value(at: steps, in: live))
         }
+        // An end must not lower any size that the tool has set. What stops a workload works only with all its fields.
+        return isCreated == true ? !claims.contains(false) : claims.contains(true)
     }
 
     /// The time of a manager is that of its last write to any field. It proves nothing if a reloader has written at about the

@@ -24,10 +24,12 @@ extension TaskReconciler {
             update.outcome = .after(max(next - now, .zero))
             return update
         }
-        let hasWorkloads: Bool = context.cluster.workloadLeases.contains {
-            $0.endedAt == nil && $0.namespace == task.key.namespace && $0.task == task.key.name
+        let workloads: [WorkloadLease] = context.cluster.workloadLeases.filter {
+            $0.namespace == task.key.namespace && $0.task == task.key.name
         }
-        guard !hasWorkloads else { return Update(status: earlier, outcome: .after(.seconds(5))) }
+        guard workloads.allSatisfy({ $0.endedAt != nil }) else {
+            return Update(status: earlier, outcome: .after(.seconds(5)))
+        }
         let targets = self.targets(of: task)
         for change in task.spec.changes where change.target.kind == .gpuNodePool {
             let pool = try await targets.livePool(change.target)
@@ -39,8 +41,11 @@ extension TaskReconciler {
         update.status.lease?.endedAt = now
         update.status.conditions.remove(ConditionType.leaseEnding)
         if earlier.phase == .succeeded {
+            let kept: [String] = workloads.filter { $0.isForeign == true }.map { "\($0.kind.name) \($0.name)" }
+            let remark: String = kept.isEmpty ? "" : "; taken over and left running: \(kept.joined(separator: ", "))"
             update.status.enter(
-                .succeeded, message: "all changes were applied, and the lease ended at \(min(term.until, now))",
+                .succeeded,
+                message: "all changes were applied, and the lease ended at \(min(term.until, now))\(remark)",
                 generation: task.metadata.generation, at: now)
         }
         return update
