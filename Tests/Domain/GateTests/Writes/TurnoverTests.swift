@@ -231,9 +231,14 @@ struct TurnoverTests {
             ])
     }
 
-    @Test("Repair runs the template of a CronJob with its access, unless it is changed or suspended")
-    func run() throws {
-        let template = Live.template("old").merging(patch: ["template": ["spec": ["serviceAccountName": "billing"]]])
+    @Test(
+        "Repair runs the template of a CronJob with its access, unless it is changed or suspended",
+        arguments: ["note", "checksum/config", "rollme"])
+    func run(annotation: String) throws {
+        let pod: JSONValue = [
+            "metadata": ["annotations": .object([annotation: "abc"])], "spec": ["serviceAccountName": "billing"],
+        ]
+        let template = Live.template("old").merging(patch: ["template": pod])
         func decide(job: JSONValue = [:], isSuspended: Bool = false) throws -> Decision {
             var world = try Live("Deployment", pods: []).world
             world.neighbors = [

@@ -42,9 +42,8 @@ extension EffectSearch {
             let template = spec["jobTemplate"], spec["suspend"] != true,
             spec["concurrencyPolicy"] ?? "Allow" == "Allow" || !hasUnfinishedJob(cronJob)
         else { return false }
-        let hasSameSpec: Bool = JSONDifference.between(
-            before: JobTemplate.judged(template["spec"] ?? [:]), after: change.after
-        ).allSatisfy {
+        let written: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        let hasSameSpec: Bool = JSONDifference.between(before: written, after: change.after).allSatisfy {
             // A policy can require an end that the template does not have.
             $0.from == nil
                 && ($0.path == "/activeDeadlineSeconds"
