@@ -3,6 +3,7 @@
 import json
 import re
 import threading
+import time
 from contextlib import contextmanager
 
 from api import Refusal, documents, make, require, run, until
@@ -670,6 +671,37 @@ class ChartStory(ReleaseStory):
             self.admit(make("AgentTask", task[1], self.name))
         text = self.helm(*command)
         require("has been rolled back" in text and versions() == {"1"}, f"helm upgrade: {text[:2000]}")
+
+    def scaled_release(self, sizes=(2, 2), meanwhile=3):
+        """Somebody scales a workload with fixed replicas during the hook, and again while Helm waits."""
+        server = self.workload("Deployment", "a", sizes[0])
+        server["spec"]["strategy"] = {"type": "Recreate"}
+        self.save(self.web, server)
+        self.install_under_limit(8, "--server-side=false")
+        hook = self.workload("Job", "warm", size=1, gpus=0)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade"}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        server["spec"]["replicas"] = sizes[1]
+        server["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        self.save(self.web, server, hook, self.hook)
+
+        def scale_after_upgrade():
+            until("it is upgraded", lambda: self.status(server).get("observedGeneration") == 3)
+            self.person.patch(server, {"spec": {"replicas": 5}})
+
+        def scale():
+            self.person.patch(server, {"spec": {"replicas": meanwhile}})
+            end = time.time() + 16
+            until("the task has read its targets again", lambda: time.time() > end)
+            threading.Thread(target=scale_after_upgrade, daemon=True).start()
+
+        with self.finishing("warm", scale):
+            self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "30s")
+        require(self.admin.get(server)["spec"]["replicas"] == sizes[0], "the replicas were not rolled back")
+        self.expect_all_succeeded()
+
+    def shrunk_release(self):
+        self.scaled_release((2, 3), meanwhile=1)
 
     def halted_release(self):
         self.save_bad_upgrade()

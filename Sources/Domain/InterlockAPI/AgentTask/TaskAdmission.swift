@@ -135,7 +135,7 @@ public struct AdmittedTarget: SchemaObject {
         .optional("after", \.after, "Digest of the target's new spec. For Delete, that of its re-creation, if any."),
         .optional(
             "spec", \.spec,
-            "New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes."
+            "New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write finds."
         ),
         .optional(
             "over", \.over, "For a lease: size that the target had without the lease when Interlock admitted it."),

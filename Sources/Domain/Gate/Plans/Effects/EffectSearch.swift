@@ -151,6 +151,20 @@ extension PolicySet {
         return deletesVolume(undoing)
     }
 
+    /// Whether something is lost or interrupted because somebody has scaled the target beyond the sizes that an approver saw.
+    package func harmsAddedReplicas(_ change: TargetChange, beyond approved: [JSONValue?]) -> Bool {
+        let size: Int? = (approved + [change.after?["replicas"]]).compactMap(\.podCount).max()
+        guard let size, change.operation == .apply, change.before?["replicas"].podCount ?? 0 > size else {
+            return false
+        }
+        var scale: TargetChange = change
+        (scale.after, scale.direct) = (change.before?.merging(patch: ["replicas": size.json]), nil)
+        scale.state.knownEffects = nil
+        let policy: String = "persistentVolumeClaimRetentionPolicy"
+        scale.after?[policy] = change.after?[policy]
+        return !EffectSearch(DecodedChange(scale), under: self).found.isEmpty
+    }
+
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
         change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked

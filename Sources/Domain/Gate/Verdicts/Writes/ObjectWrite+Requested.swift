@@ -112,8 +112,9 @@ extension ObjectWrite {
             admitted.after = ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: target.kind))
             admitted.spec = before[path: "spec", "replicas"].map { ["replicas": $0] }
         }
-        if requested.isOnlyInRollback, verb == .update {
-            admitted.spec = after?[path: "spec", "replicas"].map { ["replicas": $0] }
+        if verb == .update {
+            let content: JSONValue? = requested.isOnlyInRollback ? after : before
+            admitted.spec = content?[path: "spec", "replicas"].map { ["replicas": $0] }
         }
         return admitted
     }
@@ -176,7 +177,20 @@ extension ObjectWrite {
     }
 }
 
+extension AdmittedTarget {
+    /// For an update: the replicas that its target had at the admission.
+    package var startingReplicas: JSONValue? { operation == .apply ? spec?["replicas"] : nil }
+
+    /// The target as if nobody had scaled it since the admission.
+    package func unscaled(_ live: JSONValue?) -> JSONValue? {
+        startingReplicas.flatMap { live?.merging(patch: ["spec": ["replicas": $0]]) } ?? live
+    }
+}
+
 extension RequestedWrite {
+    /// The replicas that it sets; nil if it keeps them.
+    package var replicas: JSONValue? { patch.last { $0["path"] == "/spec/replicas" }?["value"] }
+
     /// Whether it creates a hook of a Helm release. Helm first deletes the hook of an earlier revision.
     package var createsHook: Bool { verb == .create && ObjectWrite.applying(patch, to: [:])?.isHelmHook == true }
 }
@@ -190,8 +204,8 @@ extension ObjectWrite {
 
     /// Whether it takes an admitted write back: its target is as that write left it, and becomes what it was before.
     ///
-    /// - Parameter isAutoscaled: whether an autoscaler may have changed the replicas since that write.
-    package func reverses(_ write: RequestedWrite, admitted: AdmittedTarget, isAutoscaled: Bool = false) -> Bool {
+    /// - Parameter ignoringScale: whether somebody else may have changed the replicas since that write.
+    package func reverses(_ write: RequestedWrite, admitted: AdmittedTarget, ignoringScale: Bool = false) -> Bool {
         guard write.target.kind == target.kind, write.target.name == target.name else { return false }
         let scales: Bool = write.patch.contains { $0["path"] == "/spec/replicas" }
         var result: JSONValue = after ?? [:]
@@ -217,22 +231,21 @@ extension ObjectWrite {
         case (.update, .update):
             // A rollback cannot remove the keys that came from `stringData`.
             if isRewritten, marks.after == admitted.after { return true }
-            return isEarlier && (scales || keepsReplicas)
-                && (isRewritten || follows(write, admitted: admitted, isAutoscaled: isAutoscaled))
+            let restoresReplicas: Bool = ignoringScale && result[path: "spec", "replicas"] == admitted.startingReplicas
+            return isEarlier && (scales || keepsReplicas || restoresReplicas)
+                && (isRewritten || follows(write, admitted: admitted, ignoringScale: ignoringScale))
         default: return false
         }
     }
 
     /// Whether its target is as an admitted write left it.
-    package func follows(_ write: RequestedWrite, admitted: AdmittedTarget, isAutoscaled: Bool) -> Bool {
+    package func follows(_ write: RequestedWrite, admitted: AdmittedTarget, ignoringScale: Bool) -> Bool {
         var live: JSONValue? = stored
-        if isAutoscaled, let replicas = write.patch.last(where: { $0["path"] == "/spec/replicas" })?["value"] {
-            live?["spec"]?["replicas"] = replicas
-        }
+        if ignoringScale, let replicas = write.replicas { live?["spec"]?["replicas"] = replicas }
         return Self.progress(of: write, admitted: admitted, live: live) == .written
     }
 
-    /// Whether it is an admitted update, apart from incidental values and from replicas that it does not change.
+    /// Whether it is an admitted update, apart from incidental values and from the replicas that its target has now.
     package func matches(_ write: RequestedWrite, admitted: AdmittedTarget) -> Bool {
         guard verb == .update, write.verb == .update, write.target.kind == target.kind,
             write.target.name == target.name,
@@ -240,7 +253,10 @@ extension ObjectWrite {
             WithheldUID.stored(admitted.uid, names: stored?[path: "metadata", "uid"]?.stringValue),
             WrittenContent.restartTime(of: before) == WrittenContent.restartTime(of: after)
         else { return false }
-        return [self, asPredicted].contains { $0.marks == (admitted.before, admitted.after) }
+        let unscaled = ObjectWrite(verb, target, stored: admitted.unscaled(stored), after: after)
+        return [self, asPredicted, unscaled, unscaled.asPredicted].contains {
+            $0.marks == (admitted.before, admitted.after)
+        }
     }
 
     /// Whether it leaves its target as the admitted write of a rollback would.

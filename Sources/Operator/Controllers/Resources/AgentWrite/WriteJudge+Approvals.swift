@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 import Summaries
 
@@ -83,12 +84,17 @@ extension WriteJudge {
         }
         let now = context.now()
         var status = task.status
-        let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: now).evaluate(change)
+        let snapshot: Snapshot = try admission.lock.assumed.snapshot(for: change.uid, at: now)
+        let input: GateInput = try snapshot.evaluate(change)
         verdict.shortages = input.shortages
-        let priceRise: String? = status.plan.flatMap {
-            Gate.priceRise(of: input, since: $0, approvedIn: status.approvals)
+        let start: JSONValue? = status.admission?.targets.first { $0.change == step }?.startingReplicas
+        // Replicas that somebody has removed since the admission are part of the size that was approved.
+        let priced: GateInput = try change.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
+        var cause: String? = status.plan.flatMap { Gate.priceRise(of: priced, since: $0, approvedIn: status.approvals) }
+        if start != nil, context.cluster.policySetNow.harmsAddedReplicas(changes[0], beyond: [start]) {
+            cause = "\(write.write.target.title) was scaled up after the admission, and needs those replicas"
         }
-        if let cause = priceRise ?? status.verdict.flatMap({ Gate.newRequirement(of: input, since: $0) }) {
+        if let cause = cause ?? status.verdict.flatMap({ Gate.newRequirement(of: input, since: $0) }) {
             if let doubt = input.doubt { throw doubt }
             guard !write.review.isDryRun else { return nil }
             status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
@@ -270,6 +276,19 @@ extension WriteJudge {
         } catch let status as Status where status.hasCode(.conflict) {
             // The name is derived from the write, so the existing task is from an earlier attempt.
         }
+    }
+}
+
+extension ChangeRequest {
+    /// The request as if the target of a step had so many replicas now; nil unless it has fewer, and the step adds some.
+    fileprivate func starting(_ step: String, withAtLeast replicas: JSONValue?) -> ChangeRequest? {
+        guard let index = changes.firstIndex(where: { $0.name == step }), let size = replicas?.integerValue,
+            let live = changes[index].before?["replicas"]?.integerValue, live < size,
+            live < changes[index].after?["replicas"]?.integerValue ?? 0
+        else { return nil }
+        var request: ChangeRequest = self
+        request.changes[index].before?["replicas"] = replicas
+        return request
     }
 }
 

@@ -30,6 +30,12 @@ extension TaskReconciler {
             {
                 progress = .changed
             }
+            // A command that is under way restores the replicas that it was approved for.
+            if phase == .pending, progress == .changed, status.hasBegunWrites,
+                ObjectWrite.progress(of: write, admitted: admitted, live: admitted.unscaled(live)) == .unchanged
+            {
+                progress = .unchanged
+            }
             // Kueue also adds labels and tolerations when it starts a Job.
             if progress == .changed, task.spec.queuedJobStart != nil, live?[path: "spec", "suspend"] == false {
                 progress = .written
@@ -75,6 +81,11 @@ extension TaskReconciler {
 extension AgentTaskStatus {
     /// From then on, the remaining writes are recognized although a reloader has responded to the earlier ones.
     var hasBegunWrites: Bool { steps.contains { $0.attempts > 0 && ($0.phase == .waiting || $0.phase == .done) } }
+
+    /// Whether some writes were made, and the others no longer can be. The approval still covers the way back.
+    var hasFailedHalfway: Bool {
+        phase == .failed && hasBegunWrites && !steps.contains { $0.phase == .pending || $0.phase == .waiting }
+    }
 
     /// The message of an admitted task whose requester has not made all its writes.
     func waitingForWrites(of agent: String, at now: Timestamp) -> String {

@@ -59,11 +59,12 @@ extension WriteJudge {
                 $0.through == nil && $0.kind == part.target.kind && $0.target == part.target.name
             })
         else { return nil }
-        let deletesVolume: Bool = context.cluster.policySetNow.deletesVolume(change)
+        let policies: PolicySet = context.cluster.policySetNow
+        let deletesVolume: Bool = policies.deletesVolume(change)
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
-                [.applying, .succeeded].contains(task.status.phase),
+                [.applying, .succeeded].contains(task.status.phase) || task.status.hasFailedHalfway,
                 task.status.observedGeneration == task.metadata.generation,
                 let requested = task.write(to: target) ?? task.hook(deletedBy: part),
                 let admitted = task.admitted(requested),
@@ -79,14 +80,16 @@ extension WriteJudge {
             let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
             guard objectives.contains(task.spec.objective) else { return false }
-            let isAutoscaled: Bool = change.mostReplicas != nil
+            let ignoresScale: Bool =
+                change.mostReplicas != nil
+                || !policies.harmsAddedReplicas(change, beyond: [admitted.startingReplicas, requested.replicas])
             let restoration: String? =
                 task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
             let isRestored: Bool =
                 task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
             return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
-                || part.reverses(requested, admitted: admitted, isAutoscaled: isAutoscaled)
-                || (isRestored && part.follows(requested, admitted: admitted, isAutoscaled: isAutoscaled))
+                || part.reverses(requested, admitted: admitted, ignoringScale: ignoresScale)
+                || (isRestored && part.follows(requested, admitted: admitted, ignoringScale: ignoresScale))
         }
     }
 
