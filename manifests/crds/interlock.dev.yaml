@@ -2288,7 +2288,7 @@ spec:
                           description: Digest of the target's new spec. For Delete, that of its re-creation, if any.
                           type: string
                         spec:
-                          description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes.
+                          description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write finds.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         over:
@@ -2439,7 +2439,7 @@ spec:
                       description: Digest of the target's new spec. For Delete, that of its re-creation, if any.
                       type: string
                     spec:
-                      description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write deletes.
+                      description: New spec of a GPUNodePool, whose cost stays reserved until the pool adopts it. For other kinds, the fields that the change sets, or the replicas that a write finds.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     over:
@@ -13834,6 +13834,9 @@ spec:
                     writer:
                       description: 'Under a grant: the task that writes the workload.'
                       type: string
+                    unwritten:
+                      description: Whether its task has yet to change the existing workload, so that the end has nothing to take back.
+                      type: boolean
                     queued:
                       description: 'Under a grant: whether Kueue decides when the workload starts.'
                       type: boolean

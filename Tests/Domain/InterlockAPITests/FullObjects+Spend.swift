@@ -88,7 +88,7 @@ extension FullObjects {
              size: {gpus: 1, milliCPUs: 2, memoryMiB: 3, pods: 4, oldPodMilliGPUs: 500}, version: "7", pendingUntil: "2026-11-21T10:08:59Z", from: "2026-11-21T10:08:59Z",
              until: "2026-11-21T10:08:59Z", confirmedAt: "2026-11-21T10:08:59Z", noticeAt: "2026-11-21T10:08:59Z", endedAt: "2026-11-21T10:08:59Z",
              postponedUntil: "2026-11-21T10:08:59Z", dueAt: "2026-11-21T10:08:59Z", stoppedAt: "2026-11-21T10:08:59Z", overdueAt: "2026-11-21T10:08:59Z",
-             cause: c, revoked: true, stops: 1, resumed: true, hourly: "5", currency: USD, graceSeconds: 30, formerOwner: o, foreign: true, message: m}
+             unwritten: true, cause: c, revoked: true, stops: 1, resumed: true, hourly: "5", currency: USD, graceSeconds: 30, formerOwner: o, foreign: true, message: m}
           reservations:
           - {holder: AgentTask/n/t, uid: u, digest: "\(digest)", hourly: "393.28", at: "2026-11-21T10:08:59Z"}
           conditions:

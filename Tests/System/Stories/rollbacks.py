@@ -151,6 +151,85 @@ class RollbackStory(GrantStory):
         until("it has left the grant", lambda: not self.status(self.grant)["grant"].get("gpus"))
         self.note = "the person has taken it over"
 
+    def gated(self, name, step, **terms):
+        """A task whose step is due when a person has changed a ConfigMap."""
+        target = {"apiVersion": "v1", "kind": "ConfigMap", "name": name}
+        check = {"name": "loaded", "object": target | {"expression": "has(object.data.loaded)"}, "timeout": "10m"}
+        first = {"name": "data", "target": target, "data": {"set": "a"}, "verify": [check]}
+        task = self.request(name, changes=[first, step | {"dependsOn": ["data"]}], **terms)
+        until("it waits for its check", lambda: "waiting for checks" in self.status(task)["message"], every=1)
+        return task
+
+    def load(self, task):
+        self.person.patch(make("ConfigMap", task["metadata"]["name"], self.name), {"data": {"loaded": "yes"}})
+
+    def resizing(self, name, replicas):
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+        return {"name": "grow", "target": target, "spec": {"replicas": replicas}}
+
+    def unwritten_step(self):
+        """A lease whose step never ran has nothing to take back, and its step must not run afterward."""
+        raised, late, grown = (self.person.create(self.named("Deployment", name)) for name in "abc")
+        tasks = [self.gated(name, self.resizing(name, 3), lease=lease) for name, lease in (("a", "1m"), ("b", "1m"))]
+        tasks.append(self.gated("c", self.resizing("c", 3), lease="2m"))
+        for server in raised, grown:
+            self.person.patch(server, {"spec": {"replicas": 2}})
+        self.expect_steady(time.time() + 80, lambda: self.admin.get(raised)["spec"]["replicas"] == 2, "it was lowered")
+        for task in tasks[1:]:
+            self.load(task)
+        until("the late step is refused", lambda: "is over" in self.status(tasks[1])["message"], every=1)
+        require(self.admin.get(late)["spec"]["replicas"] == 1, "the step has run after its lease")
+        until("it is planned again", lambda: "from 2 to 3" in str(self.status(tasks[2]).get("plan")), every=1)
+        self.admit(tasks[2])
+        until("the step has run", lambda: self.admin.get(grown)["spec"]["replicas"] == 3)
+        until("its lease has ended", lambda: self.admin.get(grown)["spec"]["replicas"] < 3, seconds=240, every=1)
+        require(self.admin.get(grown)["spec"]["replicas"] == 2, "the end has removed the person's replica")
+        self.note = "the person's replicas have stayed"
+
+    def kept_rollback(self):
+        """A rollback leaves what a person or a sync tool has taken over."""
+        servers = [self.named("Deployment", name) for name in ("kept", "adopted", "raised", "dropped")]
+        self.person.create(servers[2])
+        changes = [self.resizing("raised", 2)]
+        for server in servers[:2] + servers[3:]:
+            name = server["metadata"]["name"]
+            changes.append(self.resizing(name, 1) | {"name": name, "spec": server["spec"]})
+        check = self.workload("Job", "check", size=1, gpus=0)
+        check["spec"]["backoffLimit"] = 0
+        self.task = self.request("change", changes=[*changes, self.step(check)], onFailure="Rollback", lease="1h")
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        for server in servers[0], servers[2]:
+            self.person.patch(server, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        self.person.named("kustomize-controller").apply(servers[1])
+        self.fail_check("")
+        until("it has ended", lambda: self.status(self.task)["phase"] in ("RolledBack", "Failed"), every=1)
+        items = self.admin.send("GET", self.admin.collection("Deployment", self.name))["items"]
+        sizes = {item["metadata"]["name"]: item["spec"]["replicas"] for item in items}
+        require(sizes == {"other": 1, "kept": 1, "adopted": 1, "raised": 2}, f"the rollback has left {sizes}")
+        self.note = "only what nobody took over is gone"
+
+    def earlier_task(self):
+        """A task that needed no person starts no GPUs once a grant bounds its agent."""
+        task = self.gated("early", self.step(self.named("Job", "early")), lease="20m")
+        require(self.status(task)["verdict"]["decision"] == "Allow", "the task has needed a person")
+        self.begin(gpus=1)
+        until("the grant is revoked", self.revoked_at, every=2)
+        self.load(task)
+        until("it waits for a person", lambda: self.pods() or self.status(task)["phase"] == "AwaitingApproval", every=1)
+        require(not self.pods(), "its Job has started after the revocation")
+        self.admit(task)
+        until("the approved Job runs", self.pods)
+        self.note = "its step has waited for a person"
+
+    def kept_at_once(self):
+        """A person keeps a task's Job before the grant has counted it."""
+        self.begin(gpus=1)
+        self.request("run", changes=[self.step(self.named("Job", "run"))])
+        (job,) = until("it exists", lambda: self.admin.send("GET", self.admin.collection("Job", self.name))["items"])
+        self.person.patch(job, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        until("the grant names it", lambda: self.status(self.grant)["grant"].get("takenOver"), every=1)
+        self.note = "the grant reports the takeover"
+
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")
 

@@ -21,6 +21,7 @@ package struct WorkloadLease: SchemaObject {
     package var endsWithTask: Bool?
     package var grant: String?
     package var writer: String?
+    package var isUnwritten: Bool?
     package var formerOwner: String?
     package var isQueued: Bool?
     package var isHeld: Bool?
@@ -74,6 +75,9 @@ package struct WorkloadLease: SchemaObject {
             "endsWithTask", \.endsWithTask, "Whether the task asked for the lease, so that deleting the task ends it."),
         .optional("grant", \.grant, "ID of the grant with which the lease ends."),
         .optional("writer", \.writer, "Under a grant: the task that writes the workload."),
+        .optional(
+            "unwritten", \.isUnwritten,
+            "Whether its task has yet to change the existing workload, so that the end has nothing to take back."),
         .optional("queued", \.isQueued, "Under a grant: whether Kueue decides when the workload starts."),
         .optional(
             "held", \.isHeld, "Whether Interlock keeps it inactive in its queue until the grant has room for it."),

@@ -63,7 +63,9 @@ package struct TaskRollback {
         name = target.name
         version = DeletePreconditions(uid: metadata?.uid, resourceVersion: metadata?.resourceVersion)
         let now = metadata.map {
-            TargetRollback.Live(uid: $0.uid, specDigest: digest, isBeingDeleted: $0.isBeingDeleted)
+            TargetRollback.Live(
+                uid: $0.uid, specDigest: digest, isBeingDeleted: $0.isBeingDeleted,
+                isKept: $0.annotations[InterlockKey.keep] != nil)
         }
         action =
             switch TargetRollback(of: target.unsealed(with: metadata?.annotations ?? [:]), live: now) {

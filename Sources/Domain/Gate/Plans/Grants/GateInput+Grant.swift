@@ -57,6 +57,9 @@ extension GateInput {
         }
     }
 
+    /// The grant beside which the request adds GPUs.
+    package var leftGrant: GrantPeriod? { changes.lazy.compactMap(grant(leftBy:)).first }
+
     /// The grant beside which a change adds GPUs. A grant bounds its agent for its whole time, so that needs a person.
     func grant(leftBy change: DecodedChange) -> GrantPeriod? {
         guard request.grant == nil, !context.commitments.grantPeriods.isEmpty else { return nil }

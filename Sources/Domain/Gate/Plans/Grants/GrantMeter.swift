@@ -144,7 +144,13 @@ package struct GrantMeter: Sendable {
     /// - Parameter revoker: the approver who has revoked it, if any.
     package mutating func decide(isRevoked: Bool, by revoker: String?, leases: [WorkloadLease], at now: Timestamp) {
         for lease in leases where lease.isForeign == true && lease.from != nil {
-            guard status.objects.removeValue(forKey: lease.uid ?? "") != nil else { continue }
+            if status.objects.removeValue(forKey: lease.uid ?? "") == nil {
+                // A task's workload can be taken over before any measurement has found its lease.
+                guard lease.writer != nil, !status.takenOver.contains(lease.title),
+                    status.takenOver.count < GrantStatus.maximumCosts
+                else { continue }
+                (status.workloadCount, status.writeCount) = (status.workloadCount + 1, status.writeCount + 1)
+            }
             status.takenOver = (status.takenOver + [lease.title]).suffix(GrantStatus.maximumCosts)
         }
         // A workload that a task or an approved write has started is known only by its lease.

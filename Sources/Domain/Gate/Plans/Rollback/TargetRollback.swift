@@ -20,9 +20,11 @@ public enum TargetRollback: Sendable, Hashable {
         public var uid: String
         public var specDigest: String
         public var isBeingDeleted: Bool
+        /// Whether a person has set the annotation `interlock.dev/keep`.
+        public var isKept: Bool
 
-        public init(uid: String, specDigest: String, isBeingDeleted: Bool) {
-            (self.uid, self.specDigest, self.isBeingDeleted) = (uid, specDigest, isBeingDeleted)
+        public init(uid: String, specDigest: String, isBeingDeleted: Bool, isKept: Bool = false) {
+            (self.uid, self.specDigest, self.isBeingDeleted, self.isKept) = (uid, specDigest, isBeingDeleted, isKept)
         }
     }
 
@@ -39,6 +41,8 @@ public enum TargetRollback: Sendable, Hashable {
                 self = .keep("was deleted and recreated")
             } else if live.isBeingDeleted {
                 self = isCreated ? .deleting : .keep("is being deleted")
+            } else if isCreated, live.isKept {
+                self = .keep("has the annotation \(InterlockKey.keep)")
             } else if isCreated {
                 self = live.specDigest == admitted.after ? .delete : .keep("has since been changed")
             } else if live.specDigest == admitted.earlierDigest {

@@ -46,6 +46,11 @@ package struct LeaseStep: Sendable {
     package init(_ earlier: WorkloadLease, _ reading: LeaseReading, term outer: Term?, at now: Timestamp) {
         self.init(earlier, at: now)
         let isPending: Bool = lease.pendingUntil.map { now < $0 } ?? false
+        // Whatever the workload has gained since the admission is somebody else's.
+        guard lease.isUnwritten != true else {
+            if !isPending || lease.isRevoked == true { close() }
+            return
+        }
         guard let live = reading.live,
             lease.uid == nil || lease.uid == live.objectUID || lease.isWaiting(forUID: live.objectUID)
         else {
@@ -112,7 +117,7 @@ package struct LeaseStep: Sendable {
     /// For a workload that cannot be read. Its time runs all the same.
     package init(_ earlier: WorkloadLease, unreadableBecause reason: String, term outer: Term?, at now: Timestamp) {
         self.init(earlier, at: now)
-        guard lease.endedAt == nil else { return }
+        guard lease.endedAt == nil, lease.isUnwritten != true else { return }
         lease.until = lease.until ?? lease.duration.map { start + $0.duration }
         if isDue(lease.term(within: outer), needsNotice: true) { wait(because: reason) }
     }

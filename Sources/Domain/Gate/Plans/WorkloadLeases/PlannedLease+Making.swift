@@ -201,7 +201,7 @@ extension WorkloadLease {
 
     /// An exhausted budget promises no end, because it can be raised.
     fileprivate func isRunning(on change: TargetChange, in place: String) -> Bool {
-        policy == nil && isAbout(change, in: place)
+        policy == nil && isUnwritten != true && isAbout(change, in: place)
     }
 }
 

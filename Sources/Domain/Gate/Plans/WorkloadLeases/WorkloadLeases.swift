@@ -48,6 +48,11 @@ extension [WorkloadLease] {
                 if lease.ending.suspends, change.isResumption { lease.isResumed = true }
                 if lease.dueAt != nil || lease.postponedUntil != nil { lease.withdrawEnd() }
             }
+            let hasNothingYet: Bool =
+                change.targetUID != nil && change.before != nil && (place == nil || lease.isUnwritten == true)
+                && lease.ending.remainder(for: change.before) == nil
+            let isOwnStep: Bool = change.direct == nil && !change.state.isWrittenAtOnce && !change.state.isGranted
+            lease.isUnwritten = hasNothingYet && isOwnStep ? true : nil
             lease.pendingUntil = pendingUntil
             lease.version = change.replacesVersion ? change.state.resourceVersion : nil
             lease.lastingShare = decoded.workload?.lastingShare
@@ -73,6 +78,16 @@ extension [WorkloadLease] {
         if let grant = request.grant {
             self = GrantRoom(of: grant.status, in: request.namespace, self, input.context).withHolds
         }
+    }
+
+    /// Whether a lease of these changes waits for the write of this task.
+    package func areUnwritten(_ changes: [TargetChange], by task: ObjectKey) -> Bool {
+        contains { $0.isUnwritten(changes, by: task) }
+    }
+
+    /// Stored before the write, because neither the task nor its status may be there afterward.
+    package mutating func noteWrite(of changes: [TargetChange], by task: ObjectKey) {
+        for index in indices where self[index].isUnwritten(changes, by: task) { self[index].isUnwritten = nil }
     }
 
     /// The lease keeps the earlier UIDs, so that it finds its workload even if the leader changes before the outcome is known.
@@ -120,6 +135,10 @@ extension WorkloadLease {
     /// Whether its workload has not been seen yet, and an attempt to create it had this UID.
     func isWaiting(forUID attempt: String) -> Bool {
         from == nil && endedAt == nil && (uid == attempt || earlierUIDs.contains(attempt))
+    }
+
+    fileprivate func isUnwritten(_ changes: [TargetChange], by writer: ObjectKey) -> Bool {
+        isUnwritten == true && task == writer.name && changes.contains { isAbout($0, in: writer.namespace) }
     }
 
     /// Whether the same creation is admitted again, as after a conflict or an edit of its task.

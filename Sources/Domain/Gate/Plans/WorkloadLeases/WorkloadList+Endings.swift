@@ -157,8 +157,17 @@ extension WorkloadChange {
 }
 
 extension GateInput {
-    /// Why a task must no longer create a workload that it was admitted for; nil if it may.
+    /// Why a task must no longer create or enlarge a workload as it was admitted to; nil if it may.
     var earlierEnd: String? {
+        for decoded in changes where decoded.change.direct == nil && decoded.change.before != nil {
+            let change: TargetChange = decoded.change
+            guard change.state.lease != nil, change.through == nil, change.targetUID != nil, request.grant == nil
+            else { continue }
+            let isRunning: Bool = context.commitments.leases.contains {
+                $0.isAbout(change, in: request.namespace) && $0.until.map { $0 > context.now } ?? true
+            }
+            if !isRunning { return "the lease of \(decoded.title) is over" }
+        }
         for decoded in changes where decoded.change.direct == nil && decoded.change.before == nil {
             if let entry = decoded.workload?.counted, entry.isReleased == true, entry.taskUID == request.uid {
                 return "\(decoded.title) was ended before its start"

@@ -24,7 +24,7 @@ extension Gate {
         let enforced = scopes.map(\.policy).filter { $0.enforcement == .enforce }
         var explanation = PlanExplanation()
         explanation.digest = assessment.plan.digest
-        let left: GrantPeriod? = input.changes.lazy.compactMap(input.grant(leftBy:)).first
+        let left: GrantPeriod? = input.leftGrant
         explanation.cause =
             input.impactCause
             + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")

@@ -46,7 +46,7 @@ extension Gate {
             requirements.append(requirement)
         }
         if requirements.isEmpty, !isAudited,
-            let finding = input.changes.lazy.compactMap(input.grant(leftBy:)).first.map({
+            let finding = input.leftGrant.map({
                 Finding.outsideOfGrant(grant: $0.task, until: $0.until)
             })
                 ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy)) ?? input.surgeBeyondGrant

@@ -177,7 +177,7 @@ struct WorkloadLeaseReconciler: Reconciler {
                 // An end that was canceled has taken nothing back.
                 if steps[old] == nil { continue }
                 // Added replicas also end without a message, when their owner removes them.
-                let wasAdded: Bool = new.from != nil && new.ending.isCreated != true
+                let wasAdded: Bool = new.isUnwritten == true || (new.from != nil && new.ending.isCreated != true)
                 if old.endedAt == nil, new.endedAt != nil, new.policy != nil || new.message != nil || wasAdded {
                     list.forgetEnding(of: new)
                 }
@@ -227,7 +227,8 @@ struct WorkloadLeaseReconciler: Reconciler {
         if lease.writer != nil, let stop = grant(of: lease, grants)?.stoppedAt {
             lease.pendingUntil = lease.pendingUntil.map { min($0, stop + WorkloadList.writeTime) }
         }
-        if let task = lease.grant == nil ? lease.task : lease.writer, lease.from == nil || lease.writer != nil,
+        if let task = lease.grant == nil ? lease.task : lease.writer,
+            lease.from == nil || lease.writer != nil || lease.isUnwritten == true,
             context.cluster.tasks.store[ObjectKey(namespace: lease.namespace, name: task)]?.hasEnded ?? true
         {
             lease.pendingUntil = nil

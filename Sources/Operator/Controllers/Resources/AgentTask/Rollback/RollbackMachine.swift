@@ -56,7 +56,8 @@ enum RollbackMachine {
 extension TargetRollback.Live {
     fileprivate init(_ live: GuardedSnapshot, of admitted: AdmittedTarget) {
         self.init(
-            uid: live.metadata.uid, specDigest: live.digest(for: admitted), isBeingDeleted: live.metadata.isBeingDeleted
-        )
+            uid: live.metadata.uid, specDigest: live.digest(for: admitted),
+            isBeingDeleted: live.metadata.isBeingDeleted,
+            isKept: live.metadata.annotations[InterlockKey.keep] != nil)
     }
 }

@@ -59,9 +59,12 @@ extension TaskReconciler {
                     metadata: ["target": "\(target.title)", "error": "\(reason)"])
             }
         }
-        let action = RollbackMachine.action(
+        var action: RollbackAction = RollbackMachine.action(
             target, step: step, timeout: StepMachine.timeout, live: live,
             isMarked: live?.isMarked(by: task.key, plan: digest) ?? false, now: now)
+        if action == .delete || action == .restore, let message = try await takeover(of: target, since: task) {
+            action = .keep("\(target.title) was taken over; \(message)")
+        }
         switch action {
         case .done: (step.phase, step.message) = (.done, nil)
         case .keep(let reason): (step.phase, step.message) = (.failed, reason)
@@ -72,6 +75,18 @@ extension TaskReconciler {
             return step.record(try await gate.perform(write, for: task, at: now), of: target, action)
         }
         return .after(.seconds(30))
+    }
+
+    /// What Interlock has reported if a person or a sync tool has taken over the workload of a leased step; otherwise nil.
+    private func takeover(of target: AdmittedTarget, since task: AgentTask) async throws -> String? {
+        guard task.status.plan?.changes.first(where: { $0.name == target.change })?.lease != nil,
+            let start = task.status.admission?.at
+        else { return nil }
+        try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(of: target.target, in: task.key.namespace)
+        let lease: WorkloadLease? = context.cluster.workloadLeases.last {
+            $0.namespace == task.key.namespace && $0.kind == target.kind && $0.name == target.name
+        }
+        return lease.flatMap { $0.isForeign == true && $0.endedAt ?? start >= start ? $0.message : nil }
     }
 
     /// The managed fields that return a restored object's fields to their previous managers; nil if they already have

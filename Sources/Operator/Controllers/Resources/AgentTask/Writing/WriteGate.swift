@@ -49,6 +49,14 @@ struct WriteGate: Sendable {
         {
             return result
         }
+        if fresh == nil, case .change = prepared.purpose,
+            let result = newGrant(leftBy: prepared.changes, of: task, by: agent.known, at: now)
+        {
+            return result
+        }
+        if case .change = write, context.cluster.workloadLeases.areUnwritten(prepared.changes, by: task.key) {
+            try await ledgers?.updateWorkloads { $0.leases.noteWrite(of: prepared.changes, by: task.key) }
+        }
         if case .restore = write, let result = try await recordLeases(of: prepared, for: task, by: agent, at: now) {
             return result
         }
@@ -114,6 +122,27 @@ struct WriteGate: Sendable {
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
+    }
+
+    /// A grant also bounds the remaining steps of a task that was admitted before it, unless a person has approved them.
+    private func newGrant(
+        leftBy changes: [TargetChange], of task: AgentTask, by agent: RequestingAgent?, at now: Timestamp
+    )
+        -> WriteResult?
+    {
+        let periods: [GrantPeriod] = context.cluster.workloadLedger.current?.status.grants ?? []
+        guard let verdict = task.status.verdict, verdict.decision != .requireApproval,
+            periods.contains(where: { $0.namespace == task.key.namespace && $0.until > now })
+        else { return nil }
+        var request: ChangeRequest = admission.request(of: task, for: changes)
+        request.agent = agent
+        do throws(NotReady) {
+            let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(request)
+            guard let grant = input.leftGrant, Gate.newRequirement(of: input, since: verdict) != nil else { return nil }
+            return .differs("GPUs outside of grant \(grant.task) now require approval")
+        } catch {
+            return .held(error.description)
+        }
     }
 
     /// Takes the room that a restored workload needs in its grant. Otherwise its lease would also take it for a person's change.
