@@ -83,6 +83,7 @@ NAMED = {
     **{name: Plot("rollback", name) for name in ("later-leased-step", "synced-task", "waiting-task", "kept-at-once")},
     **{name: Plot("rollback", name) for name in ("committed-size", "unwritten-step", "kept-rollback", "earlier-task")},
     **{name: Plot("chart", name) for name in ("rolled-rollback", "refused-cleanup", "scaled-release", "shrunk-release")},
+    "last-replica": Plot("chart", "last-replica"),
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

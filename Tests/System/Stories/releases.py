@@ -703,6 +703,26 @@ class ChartStory(ReleaseStory):
     def shrunk_release(self):
         self.scaled_release((2, 3), meanwhile=1)
 
+    def last_replica(self):
+        """After a scale-down during the hook, the approved write would stop the only pod, which its plan omits."""
+        server = self.workload("StatefulSet", "db", 2, 0)
+        del server["spec"]["replicas"]
+        self.save(server)
+        self.install_under_limit(1, "--server-side=false")
+        hook = self.workload("Job", "warm", size=1, gpus=0)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade"}
+
+        def scale(replicas=1):
+            self.person.patch(server, {"spec": {"replicas": replicas}})
+            until("it has that size", lambda: self.status(server).get("readyReplicas") == replicas)
+
+        scale(2)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, hook, self.hook)
+        with self.finishing("warm", scale):
+            self.expect("only ready pod", "upgrade", "web", self.chart)
+        require("-bad" not in str(self.admin.get(server)["spec"]), "the write has passed")
+
     def halted_release(self):
         self.save_bad_upgrade()
 

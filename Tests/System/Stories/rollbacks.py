@@ -226,7 +226,7 @@ class RollbackStory(GrantStory):
         self.begin(gpus=1)
         self.request("run", changes=[self.step(self.named("Job", "run"))])
         (job,) = until("it exists", lambda: self.admin.send("GET", self.admin.collection("Job", self.name))["items"])
-        self.person.patch(job, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        self.person.patch(job | {"kind": "Job"}, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
         until("the grant names it", lambda: self.status(self.grant)["grant"].get("takenOver"), every=1)
         self.note = "the grant reports the takeover"
 

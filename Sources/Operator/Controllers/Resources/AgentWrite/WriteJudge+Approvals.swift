@@ -91,8 +91,11 @@ extension WriteJudge {
         // Replicas that somebody has removed since the admission are part of the size that was approved.
         let priced: GateInput = try change.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
         var cause: String? = status.plan.flatMap { Gate.priceRise(of: priced, since: $0, approvedIn: status.approvals) }
-        if start != nil, context.cluster.policySetNow.harmsAddedReplicas(changes[0], beyond: [start]) {
-            cause = "\(write.write.target.title) was scaled up after the admission, and needs those replicas"
+        if let plan = status.plan, let start, changes[0].before?["replicas"] != start {
+            cause = cause ?? input.loss(beyond: plan)
+            if context.cluster.policySetNow.harmsAddedReplicas(changes[0], beyond: [start]) {
+                cause = "\(write.write.target.title) was scaled up after the admission, and needs those replicas"
+            }
         }
         if let cause = cause ?? status.verdict.flatMap({ Gate.newRequirement(of: input, since: $0) }) {
             if let doubt = input.doubt { throw doubt }

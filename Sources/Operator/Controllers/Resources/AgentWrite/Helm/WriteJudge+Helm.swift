@@ -168,7 +168,7 @@ extension WriteJudge {
             }
             if earlier == nil, part == nil, let unused = unusedApproval(ofCommand: whole) {
                 verdict.advice.append(
-                    "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. If the chart renders a random value or the time, pass a fixed value, or no approval will ever apply."
+                    "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. Either an object has changed since, or the chart renders a random value or the time. In that case, no approval applies until you pass a fixed value."
                 )
             }
             let command: String? = record.helmRecovery(restoring: planner.restoredRevision)
