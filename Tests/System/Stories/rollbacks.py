@@ -222,13 +222,30 @@ class RollbackStory(GrantStory):
         self.note = "its step has waited for a person"
 
     def kept_at_once(self):
-        """A person keeps a task's Job before the grant has counted it."""
+        """A person keeps a task's Job, perhaps before the grant has counted it."""
         self.begin(gpus=1)
-        self.request("run", changes=[self.step(self.named("Job", "run"))])
+        task = self.request("run", changes=[self.step(self.named("Job", "run"))], deadline="1m")
         (job,) = until("it exists", lambda: self.admin.send("GET", self.admin.collection("Job", self.name))["items"])
         self.person.patch(job | {"kind": "Job"}, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
         until("the grant names it", lambda: self.status(self.grant)["grant"].get("takenOver"), every=1)
-        self.note = "the grant reports the takeover"
+        until("the task has failed", lambda: self.status(task)["phase"] == "Failed", seconds=120, every=1)
+        self.expect_steady(time.time() + 10, lambda: self.observer.running(self.name, "run"), "the Job was deleted")
+        self.note = "the Job has outlasted its task's deadline"
+
+    def kept_before(self):
+        """A leased step must not add replicas that nothing ends, and a task names the end that stops its workload."""
+        server = self.person.create(self.named("Deployment", "server"))
+        task = self.gated("grow", self.resizing("server", 2), lease="1h")
+        self.person.patch(server, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        self.load(task)
+        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "Failed"), every=1)
+        require(self.admin.get(server)["spec"]["replicas"] == 1, "the step has run without an end")
+        spec = self.named("Deployment", "stuck")["spec"]
+        spec["template"]["spec"]["containers"][0]["image"] += "-bad"
+        task = self.request("stuck", changes=[self.resizing("stuck", 1) | {"spec": spec}], lease="30s")
+        until("it has failed", lambda: self.status(task)["phase"] == "Failed", seconds=120, every=1)
+        require("its lease ends" in self.status(task)["message"], self.status(task)["message"])
+        self.note = "both tasks have said why they failed"
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

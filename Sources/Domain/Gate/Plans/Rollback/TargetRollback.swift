@@ -21,7 +21,7 @@ public enum TargetRollback: Sendable, Hashable {
         public var specDigest: String
         public var isBeingDeleted: Bool
         /// Whether a person has set the annotation `interlock.dev/keep`.
-        public var isKept: Bool
+        package var isKept: Bool
 
         public init(uid: String, specDigest: String, isBeingDeleted: Bool, isKept: Bool = false) {
             (self.uid, self.specDigest, self.isBeingDeleted, self.isKept) = (uid, specDigest, isBeingDeleted, isKept)

@@ -205,6 +205,9 @@ package struct LeaseStep: Sendable {
         lease.release()
         (lease.endedAt, lease.isForeign) = (now, true)
         lease.message = "Interlock leaves it running, because \(takeover.reason)"
+        if takeover == .kept, reading.live?.owners.contains(where: { $0.kind == AgentTask.kind.kind }) == true {
+            lease.message? += "; its own deadline, or the deletion of its task, still ends it"
+        }
         if takeover == .orphaned, lease.kind == .horizontalPodAutoscaler {
             lease.message = "it was deleted, so its workload keeps the leased replicas"
         }

@@ -53,10 +53,12 @@ enum TaskEvents {
             events.append(ResourceEvent(EventReason.leaseEnding, ending.message, isWarning: true))
         }
         if after.lease?.endedAt != nil, before.lease?.endedAt == nil {
+            let changes: [PlannedChange] = after.plan?.changes ?? []
+            let isOfWorkloads: Bool = !changes.isEmpty && !changes.contains { $0.kind == .gpuNodePool }
             events.append(
                 ResourceEvent(
                     EventReason.leaseEnded,
-                    after.plan?.changes.contains { $0.lease != nil } == true
+                    isOfWorkloads || changes.contains { $0.lease != nil }
                         ? "the lease of its workloads ended" : "the lease ended, and its nodes are no longer admitted"))
         }
         return events

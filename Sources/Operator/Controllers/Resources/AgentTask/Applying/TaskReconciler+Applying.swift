@@ -98,7 +98,14 @@ extension TaskReconciler {
 
     private func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
-        guard step.record(step.action(on: live)) else { return }
+        var action: StepAction = step.action(on: live)
+        if case .fail = action, let uid = live?.metadata.uid, let start = step.status.startedAt,
+            let end = context.cluster.workloadLeases.last(where: { $0.uid == uid }), let cause = end.cause,
+            end.stoppedAt.map({ $0 >= start.withoutFraction }) == true
+        {
+            action = .fail("Interlock ended \(step.admitted.title) before it was ready: \(cause)")
+        }
+        guard step.record(action) else { return }
         if let live, try await sealEarlierValues(of: live, in: &step) { return }
         let title = step.admitted.title
         let result = try await gate.perform(

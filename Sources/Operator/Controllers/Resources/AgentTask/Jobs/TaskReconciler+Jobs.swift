@@ -126,12 +126,19 @@ extension TaskReconciler {
         }
     }
 
-    /// Deletes the Jobs that the task no longer waits for. Returns when to look again; nil if all are gone.
+    /// Deletes the Jobs that the task no longer waits for, unless a person keeps them. Returns when to look again; nil if all are gone.
     func endJobs(of task: AgentTask, in status: inout AgentTaskStatus, now: Timestamp) async throws -> Duration? {
         var next: Duration?
         for name in status.endingJobs {
             let reference = targets(of: task).jobReference(named: name)
-            if let job = try await context.client.get(reference), JobMachine.isOwned(job, by: task.metadata.uid),
+            let job: JSONValue? = try await context.client.get(reference)
+            if let job, job[path: "metadata", "annotations", InterlockKey.keep] != nil {
+                guard job.jobEnd != nil else {
+                    next = next ?? .seconds(30)
+                    continue
+                }
+                status.endingJobs.removeAll { $0 == name }
+            } else if let job, JobMachine.isOwned(job, by: task.metadata.uid),
                 let uid = job[path: "metadata", "uid"]?.stringValue,
                 try await gate.perform(.end(reference, uid: uid), for: task, at: now) != .written
             {
