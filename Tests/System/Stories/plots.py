@@ -58,7 +58,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("lent-room", "lent-range", "young-pods", "annotated-undo")},
     **{name: Plot("chart", name) for name in ("reloaded-release", "annotated-release", "halted-release")},
     **{name: Plot("chart", name) for name in ("added-job", "random-chart", "rolled-chart", "large-release")},
-    "undone-access": Plot("rollout", "undone-access"),
+    **{name: Plot("rollout", name) for name in ("undone-access", "approved-loss")},
     **{name: Plot("chart", name) for name in ("smaller-pods", "fewer-pods", "gpu-hook")},
     **{name: Plot("chart", name) for name in ("budgeted-autoscaler", "hotfix", "merged-lists", "shared-lists")},
     **{name: Plot("chart", name) for name in ("changed-port", "scaled-by-hand", "adopted-objects", "duplicate-keys")},

@@ -43,6 +43,19 @@ class RolloutStory(Team):
             self.waits(lambda item=item: self.agent.patch(item, {"spec": {"replicas": 3}}))
         self.waits(lambda: self.set_image(self.agent, second))
 
+    def approved_loss(self):
+        """A neighbor under the same disruption budget shrinks between an approval and its write."""
+        first, second = (self.server(name, 3, gpus=0) for name in ("first", "second"))
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["first", "second"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 4, "selector": selector}))
+        patch = {"metadata": {"annotations": {"example.com/commit": "2"}}, "spec": {"replicas": 2}}
+        task = self.refused(lambda: self.agent.patch(first, patch), "interlock wait")
+        self.admit(make("AgentTask", task, self.name))
+        self.admin.patch(second, {"spec": {"replicas": 1}})
+        until("the neighbor has shrunk", lambda: self.status(second).get("replicas") == 1)
+        self.refused(lambda: self.agent.patch(first, patch), "PodDisruptionBudget")
+        self.note = "the budget held"
+
     def young_pods(self):
         """A second rollout would remove the only ready pod, because it is not yet available."""
         item = self.workload("Deployment", "chat", size=1, gpus=0)

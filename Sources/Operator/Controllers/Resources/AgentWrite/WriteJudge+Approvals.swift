@@ -3,7 +3,6 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
-import Planning
 import Providers
 import Summaries
 
@@ -87,17 +86,7 @@ extension WriteJudge {
         let snapshot: Snapshot = try admission.lock.assumed.snapshot(for: change.uid, at: now)
         let input: GateInput = try snapshot.evaluate(change)
         verdict.shortages = input.shortages
-        let start: JSONValue? = status.admission?.targets.first { $0.change == step }?.startingReplicas
-        // Replicas that somebody has removed since the admission are part of the size that was approved.
-        let priced: GateInput = try change.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
-        var cause: String? = status.plan.flatMap { Gate.priceRise(of: priced, since: $0, approvedIn: status.approvals) }
-        if let plan = status.plan, let start, changes[0].before?["replicas"] != start {
-            cause = cause ?? input.loss(beyond: plan)
-            if context.cluster.policySetNow.harmsAddedReplicas(changes[0], beyond: [start]) {
-                cause = "\(write.write.target.title) was scaled up after the admission, and needs those replicas"
-            }
-        }
-        if let cause = cause ?? status.verdict.flatMap({ Gate.newRequirement(of: input, since: $0) }) {
+        if let cause = try excess(of: input, asking: change, overStep: step, of: task, in: snapshot) {
             if let doubt = input.doubt { throw doubt }
             guard !write.review.isDryRun else { return nil }
             status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
@@ -119,6 +108,31 @@ extension WriteJudge {
         case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
         case .stopped(let stop): return try stoppedVerdict(stop)
         }
+    }
+
+    /// Why a write now does more than its admitted step; nil if it does not.
+    private func excess(
+        of input: GateInput, asking request: ChangeRequest, overStep step: String, of task: AgentTask,
+        in snapshot: Snapshot
+    ) throws -> String? {
+        let (status, policies): (AgentTaskStatus, PolicySet) = (task.status, context.cluster.policySetNow)
+        guard let plan = status.plan, let change = request.changes.first else { return nil }
+        let start: JSONValue? = status.admission?.targets.first { $0.change == step }?.startingReplicas
+        if start != nil, policies.harmsAddedReplicas(change, beyond: [start]) {
+            return "\(change.kind.name) \(change.target) was scaled up after the admission, and needs those replicas"
+        }
+        // Replicas that somebody has removed since the admission are part of the size that was approved.
+        let priced: GateInput =
+            try request.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
+        if let rise = Gate.priceRise(of: priced, since: plan, approvedIn: status.approvals) { return rise }
+        // The other writes of a command can make up for a Service, a ConfigMap or a deletion that looks harmful alone.
+        let stopsPods: Bool =
+            change.kind == .pod
+            || (change.operation == .apply && request.changes.contains { policies.workloadKinds.mayRunPods($0.kind) })
+        // A plan omits the losses that its grant allows.
+        let isGranted: Bool = plan.changes.contains { $0.name == step && $0.grant != nil }
+        if task.spec.writes.count == 1 || stopsPods, !isGranted, let loss = input.loss(beyond: plan) { return loss }
+        return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 
     /// Stores the step only on a version in which it is still pending, so its write is allowed only once.
