@@ -84,7 +84,7 @@ NAMED = {
     **{name: Plot("rollback", name) for name in ("committed-size", "unwritten-step", "kept-rollback", "earlier-task")},
     **{name: Plot("chart", name) for name in ("rolled-rollback", "refused-cleanup")},
     **{name: Plot("chart", name) for name in ("scaled-release", "shrunk-release", "last-replica")},
-    "kept-before": Plot("rollback", "kept-before"),
+    **{name: Plot("rollback", name) for name in ("kept-before", "kept-workload")},
     "moved-job": Plot("pool", "Job"),
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},

@@ -224,12 +224,13 @@ class RollbackStory(GrantStory):
     def kept_at_once(self):
         """A person keeps a task's Job, perhaps before the grant has counted it."""
         self.begin(gpus=1)
-        task = self.request("run", changes=[self.step(self.named("Job", "run"))], deadline="1m")
+        task = self.request("run", changes=[self.step(self.named("Job", "run"))], deadline="1m", onFailure="Rollback")
         (job,) = until("it exists", lambda: self.admin.send("GET", self.admin.collection("Job", self.name))["items"])
         self.person.patch(job | {"kind": "Job"}, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
         until("the grant names it", lambda: self.status(self.grant)["grant"].get("takenOver"), every=1)
-        until("the task has failed", lambda: self.status(task)["phase"] == "Failed", seconds=120, every=1)
-        self.expect_steady(time.time() + 10, lambda: self.observer.running(self.name, "run"), "the Job was deleted")
+        until("the task has failed", lambda: self.status(task)["phase"] in ("Failed", "RolledBack"), 120, every=1)
+        require("keeps running" in self.status(task)["message"], self.status(task)["message"])
+        self.expect_steady(time.time() + 10, self.pods, "the Job was deleted")
         self.note = "the Job has outlasted its task's deadline"
 
     def kept_before(self):
@@ -246,6 +247,30 @@ class RollbackStory(GrantStory):
         until("it has failed", lambda: self.status(task)["phase"] == "Failed", seconds=120, every=1)
         require("its lease ends" in self.status(task)["message"], self.status(task)["message"])
         self.note = "both tasks have said why they failed"
+
+    def kept_workload(self):
+        """The annotation counts where the workload already has a lease, and where only its autoscaler has one."""
+        keep = {"metadata": {"annotations": {"interlock.dev/keep": "true"}}}
+        server, scaled = (self.person.create(self.named("Deployment", name)) for name in ("server", "scaled"))
+        target = self.resizing("scaled", 1)["target"]
+        spec = {"scaleTargetRef": target, "minReplicas": 1, "maxReplicas": 1}
+        scaler = self.person.create(make("HorizontalPodAutoscaler", "scaled", self.name, spec=spec))
+
+        def lease(length, **spec):
+            return {"metadata": {"annotations": {"interlock.dev/lease": length}}, "spec": spec}
+
+        self.write(lambda: self.agent.patch(scaler, lease("1m", minReplicas=2, maxReplicas=2)))
+        end = time.time() + 75
+        self.person.patch(scaled, keep)
+        self.write(lambda: self.agent.patch(server, lease("1h", replicas=2)))
+        task = self.gated("grow", self.resizing("server", 3))
+        self.person.patch(server, keep)
+        self.load(task)
+        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "Failed"), every=1)
+        require(self.admin.get(server)["spec"]["replicas"] == 2, "the step has run without an end")
+        self.expect_steady(end, lambda: self.admin.get(scaler)["spec"]["maxReplicas"] == 2, "its lease has ended")
+        self.refused(lambda: self.agent.patch(scaler, lease("2h", maxReplicas=3)), "its workload has the annotation")
+        self.note = "both have stayed as they were kept"
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

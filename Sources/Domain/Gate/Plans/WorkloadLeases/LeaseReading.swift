@@ -32,6 +32,8 @@ package struct LeaseReading: Sendable {
     package var isAdmittedAgain: Bool = false
     /// Whether pods of the lease have left the workload or outlived it, and run without an end.
     package var hasLeftPods: Bool = false
+    /// For an autoscaler: whether its workload has the annotation `interlock.dev/keep`.
+    package var isScaledWorkloadKept: Bool = false
     /// Those that have yet to write the workload or its autoscaler.
     package var awaitedTasks: [AgentTask] = []
     /// The message of a halt that matches the workload.

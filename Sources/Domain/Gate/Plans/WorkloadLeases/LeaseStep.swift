@@ -186,6 +186,7 @@ package struct LeaseStep: Sendable {
         if takeover == .raised, pods?.isAutoscaled == true, lease.ending.sizes["/replicas"] != 0 { takeover = nil }
         if lease.stoppedAt != nil, pods?.isRequeuedByPerson == true { takeover = .requeued }
         if earlier.uid == nil, earlier.from == nil, lease.ending.isUnknown(live["spec"]) { takeover = .replaced }
+        if reading.isScaledWorkloadKept { takeover = .keptWorkload }
         guard let takeover else {
             // A task returns its fields to their earlier managers, so only the noted size tells its write from a person's.
             let isJustNoted: Bool = lease.ending.knownAt.map { now - $0 < WorkloadList.writeTime } ?? false

@@ -55,6 +55,11 @@ extension PlannedLease {
             if change.state.annotations[InterlockKey.keep] != nil {
                 throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")
             }
+            if request.changes.contains(where: {
+                $0.stepName == change.name && $0.state.annotations[InterlockKey.keep] != nil
+            }) {
+                throw WorkloadEnding.Refusal(message: "its workload has the annotation \(InterlockKey.keep)")
+            }
             // A running lease that stops the whole workload takes back any change of it.
             let added: WorkloadEnding? = running?.ending.isCreated == true ? running?.ending : try .of(change, kinds)
             var lease: PlannedLease

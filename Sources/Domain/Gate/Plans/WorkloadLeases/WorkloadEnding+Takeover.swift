@@ -8,7 +8,7 @@ import KubeCore
 /// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
     enum Takeover: Hashable {
-        case kept, raised, rewritten, requeued, orphaned, adopted, autoscaled
+        case kept, keptWorkload, raised, rewritten, requeued, orphaned, adopted, autoscaled
         case synced(tool: String)
         /// Another object has its name.
         case replaced
@@ -16,6 +16,7 @@ extension WorkloadEnding {
         var reason: String {
             switch self {
             case .kept: "it has the annotation \(InterlockKey.keep)"
+            case .keptWorkload: "its workload has the annotation \(InterlockKey.keep)"
             case .raised: "a person has raised its size or resumed it"
             case .rewritten: "a person has changed its containers"
             case .requeued: "a person has activated it in its queue"

@@ -161,13 +161,6 @@ extension GateInput {
     var earlierEnd: String? {
         for decoded in changes where decoded.change.direct == nil && decoded.change.before != nil {
             let change: TargetChange = decoded.change
-            if change.state.annotations[InterlockKey.keep] != nil,
-                context.commitments.leases.contains(where: {
-                    $0.isUnwritten == true && $0.task == asked.taskName && $0.isAbout(change, in: request.namespace)
-                })
-            {
-                return "a person now keeps \(decoded.title), so the change would have no end"
-            }
             guard change.state.lease != nil, change.through == nil, change.targetUID != nil, request.grant == nil
             else { continue }
             let isRunning: Bool = context.commitments.leases.contains {

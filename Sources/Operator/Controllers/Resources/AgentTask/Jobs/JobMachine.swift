@@ -75,6 +75,11 @@ enum JobMachine {
         return pods.filter { isOwned($0, by: jobUID) }
     }
 
+    /// Whether a person keeps a Job that has not finished.
+    static func isKept(_ job: JSONValue) -> Bool {
+        job[path: "metadata", "annotations", InterlockKey.keep] != nil && job.jobEnd == nil
+    }
+
     static func isOwned(_ object: JSONValue, by uid: String) -> Bool {
         object.owners.contains { $0.uid == uid }
     }

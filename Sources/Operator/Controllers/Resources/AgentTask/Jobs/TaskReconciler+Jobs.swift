@@ -132,13 +132,10 @@ extension TaskReconciler {
         for name in status.endingJobs {
             let reference = targets(of: task).jobReference(named: name)
             let job: JSONValue? = try await context.client.get(reference)
-            if let job, job[path: "metadata", "annotations", InterlockKey.keep] != nil {
-                guard job.jobEnd != nil else {
-                    next = next ?? .seconds(30)
-                    continue
-                }
-                status.endingJobs.removeAll { $0 == name }
+            if job.map(JobMachine.isKept) == true {
+                next = next ?? .seconds(30)
             } else if let job, JobMachine.isOwned(job, by: task.metadata.uid),
+                job[path: "metadata", "annotations", InterlockKey.keep] == nil,
                 let uid = job[path: "metadata", "uid"]?.stringValue,
                 try await gate.perform(.end(reference, uid: uid), for: task, at: now) != .written
             {

@@ -40,10 +40,16 @@ extension TaskReconciler {
     private func advance(
         _ step: inout StepStatus, target: AdmittedTarget, digest: String, of task: AgentTask, now: Timestamp
     ) async throws -> Outcome {
-        // A Job's effects cannot be reverted. A Job that was still running has already been deleted.
+        // A Job's effects cannot be reverted. A Job that was still running has already been deleted, unless a person keeps it.
         guard target.operation != .run else {
-            step.phase = .done
-            step.message = nil
+            var job: JSONValue?
+            if let name = task.status.steps.first(where: { $0.name == target.change })?.job?.name {
+                job = try await context.client.get(targets(of: task).jobReference(named: name))
+            }
+            let isKept: Bool = job.map(JobMachine.isKept) ?? false
+            step.phase = isKept ? .failed : .done
+            step.message =
+                isKept ? "\(target.title) keeps running, because it has the annotation \(InterlockKey.keep)" : nil
             return .requeue
         }
         let live = try await targets(of: task).live(target.target, fields: target.spec)

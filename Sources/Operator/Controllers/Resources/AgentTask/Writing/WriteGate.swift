@@ -54,6 +54,12 @@ struct WriteGate: Sendable {
         {
             return result
         }
+        if case .change(let change, _, _) = write,
+            task.status.plan?.changes.contains(where: { $0.name == change.name && $0.lease != nil }) == true,
+            let kept = prepared.changes.first(where: { $0.state.annotations[InterlockKey.keep] != nil })
+        {
+            return .refused("a person now keeps \(kept.kind.name) \(kept.target), so the change would have no end")
+        }
         if case .change = write, context.cluster.workloadLeases.areUnwritten(prepared.changes, by: task.key) {
             try await ledgers?.updateWorkloads { $0.leases.noteWrite(of: prepared.changes, by: task.key) }
         }
