@@ -176,6 +176,21 @@ struct LostWorkTests {
         #expect(pool.leaving(to: 1).map(\.drainAt) == [Self.now + .seconds(notice)])
     }
 
+    @Test("a notice goes on between the expiry of a lease and the record of its end", arguments: [false, true])
+    func expiredLease(isOwn: Bool) throws {
+        var spec = CapacityFixture.karpenter { ($0.floor, $0.replicas) = (0, isOwn ? 1 : 0) }.spec
+        spec.lease = isOwn ? .minutes(10) : nil
+        var status = GPUNodePoolStatus()
+        status.admittedBy = AdmittedBy()
+        status.admittedBy?.at = Self.now
+        status.admit(spec, broughtBy: nil, at: Self.now)
+        var lease = ActiveLease()
+        (lease.replicas, lease.from, lease.until) = (1, Self.now, Self.now + .seconds(600))
+        if !isOwn { status.take(lease, at: Self.now) }
+        let announced = try #require(status.endOfLeases(at: Self.now + .seconds(599)))
+        #expect(status.endOfLeases(at: Self.now + .seconds(600)) == announced)
+    }
+
     @Test("a Job that is older than the lease stays, although it has moved to a new node and loses less")
     func movedJob() {
         var pool = Pool(nodes: [

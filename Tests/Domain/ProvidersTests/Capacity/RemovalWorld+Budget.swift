@@ -98,6 +98,9 @@ extension RemovalWorld {
             let isNew = status.closingScaleDown(by: "guard") == nil
             #expect(!isNew || money.isListed || money.spent >= limit - 1, "a missing price closes nothing; \(seed)")
             if isNew, limit > 1 { outcomes[.closedByBudget, default: 0] += 1 }
+            let coming = status.end(by: closings.all, of: policy, in: Self.key.namespace, at: now)
+            let after = try #require(closed.admitted).desiredReplicas
+            #expect(after >= size || coming?.size == after, "a notice goes on until the pool has closed; \(seed)")
             status = closed
         case .open? where !isHalted: status = status.opened(from: "guard", at: now)
         default: if !money.isListed, !nodes.isEmpty { outcomes[.ranWithoutPrice, default: 0] += 1 }

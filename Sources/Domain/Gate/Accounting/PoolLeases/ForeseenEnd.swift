@@ -16,8 +16,10 @@ package struct ForeseenEnd: Sendable, Hashable {
 
 extension GPUNodePoolStatus {
     /// The end of the leases that are in their warning period; nil if there are none.
+    ///
+    /// A lease that has just expired counts until the status records its end. Otherwise its notice would start again.
     package func endOfLeases(at now: Timestamp) -> ForeseenEnd? {
-        let ending = activeLeases.filter { $0.term?.isEnding(at: now) == true }
+        let ending = activeLeases.filter { $0.term.map { $0.warning <= now } == true }
         var rest = self
         _ = rest.endLeases(of: Set(ending.map(\.taskUID)), at: now)
         var ends = ending.compactMap { lease in
@@ -28,10 +30,12 @@ extension GPUNodePoolStatus {
                 )
             }
         }
-        if let own = ownLease, own.isEnding(at: now) {
-            var scaleDown = ScaleDown()
-            scaleDown.reason = .leaseEnded
-            rest = rest.scaledDown(by: scaleDown, since: own.until, at: now) ?? rest
+        var scaleDown = ScaleDown()
+        scaleDown.reason = .leaseEnded
+        if let own = ownLease, own.warning <= now,
+            let ended = rest.scaledDown(by: scaleDown, since: own.until, at: now)
+        {
+            rest = ended
             ends.append((own, DrainCause("the pool's own lease ends", remedy: "edit the pool's spec")))
         }
         guard let first = ends.min(by: { $0.term.until < $1.term.until }), let size = rest.admitted?.desiredReplicas,
@@ -51,13 +55,14 @@ extension GPUNodePoolStatus {
     ) -> ForeseenEnd? {
         guard let budget = policy.spec?.budget, budget.chargesRunning, isClosable, let admitted else { return nil }
         let horizon = now + (admitted.removal?.notice?.duration ?? GPUNodePoolSpec.defaultNotice)
+        // The ledger closes a moment before the pool does, and a running notice must not start again in between.
+        let coming: [BudgetClosing] = closings.filter { !$0.isClosed || $0.staysClosed(under: budget) }
         let owners = [(admittedBy?.agent, admittedBy?.task)] + activeLeases.map { ($0.agent, Optional($0.task)) }
         let ends = owners.enumerated().compactMap { place, owner -> ForeseenEnd? in
             let scope = SpendScope(
                 budget.division, policy.teams, namespace: namespace, agent: owner.0,
                 task: owner.1.map(PoolOwners.taskName))
-            guard let at = closings.filter({ !$0.isClosed && $0.of == scope.title }).compactMap(\.at).min(),
-                at <= horizon
+            guard let at = coming.filter({ $0.of == scope.title }).compactMap(\.at).min(), at <= horizon
             else { return nil }
             var budgetClosing = ScaleDown(closing: scope, in: namespace)
             budgetClosing.policy = policy.name

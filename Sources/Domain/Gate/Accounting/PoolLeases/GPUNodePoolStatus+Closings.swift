@@ -103,11 +103,7 @@ extension GPUNodePoolStatus {
             guard let policy = policies.policies.first(where: { $0.name == scaleDown.policy }), policy.isEnforced,
                 let budget = policy.spec?.budget
             else { return true }
-            return !(closings(policy) ?? []).contains { closing in
-                let limit: Money? =
-                    closing.window == BudgetWindow.Kind.day.rawValue ? budget.maxDaily : budget.maxMonthly
-                return limit.map(closing.staysClosed) == true
-            }
+            return !(closings(policy) ?? []).contains { $0.staysClosed(under: budget) }
         }
     }
 }

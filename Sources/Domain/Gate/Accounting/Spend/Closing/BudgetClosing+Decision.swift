@@ -8,6 +8,11 @@ extension BudgetClosing {
     /// Whether the scope stays closed: its budget is exhausted, and the limit has not been increased since.
     func staysClosed(under limit: Money) -> Bool { isClosed && amount.map { limit <= $0 } == true }
 
+    func staysClosed(under budget: Budget) -> Bool {
+        let limit: Money? = window == BudgetWindow.Kind.day.rawValue ? budget.maxDaily : budget.maxMonthly
+        return limit.map { staysClosed(under: $0) } == true
+    }
+
     /// Closes the scope, keeps it closed, or predicts its closing, based on an up-to-date ledger.
     ///
     /// - Parameter isPriced: false if a pool of the scope has no price. That pool commits nothing in the outlook, so the
