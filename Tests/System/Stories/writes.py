@@ -1,6 +1,7 @@
 """Direct writes under the starter policy, without a grant."""
 
 import contextlib
+import functools
 import http.client
 import ssl
 
@@ -33,7 +34,10 @@ class WriteStory(Team):
         for job in deadline, leased:
             job["spec"]["suspend"] = True
             self.person.create(job)
-            task = self.refused(lambda job=job: self.agent.patch(job, {"spec": {"suspend": False}}), "interlock wait")
+            # Writes of one field manager within half a second would become one request, with the sum of both totals.
+            tool = f"?fieldManager={job['metadata']['name']}"
+            resume = functools.partial(self.agent.patch, job, {"spec": {"suspend": False}}, tool)
+            task = self.refused(resume, "interlock wait")
             until("the task has a plan", lambda task=task: "plan" in self.status(make("AgentTask", task, self.name)))
             plan = " ".join(self.interlock("why", task, check=False).split())
             require("at most 137.60" in plan, f"the approver reads: {plan}")
