@@ -12,6 +12,7 @@ from team import GRACE, Team, patiently
 # What the manual promises: pods are gone this long after their grace period, and a late end is reported this soon.
 STOP_TIME, REPORT_TIME = 30, 120
 WITH_TASKS = ("careless", "deleting-tasks", "swapping-task", "shared-task", "preview", "late-steps", "cpu-task")
+WITH_TASKS += ("earlier-lease",)
 
 
 class EndStory(Team):

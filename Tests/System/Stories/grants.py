@@ -29,6 +29,18 @@ class GrantStory(EndStory):
         target = {"apiVersion": "batch/v1", "kind": "Job", "name": name}
         return {"name": name, "operation": "Run", "target": target, "spec": job["spec"]}
 
+    def gated(self, name, step, **terms):
+        """A task whose step is due when a person has changed a ConfigMap."""
+        target = {"apiVersion": "v1", "kind": "ConfigMap", "name": name}
+        check = {"name": "loaded", "object": target | {"expression": "has(object.data.loaded)"}, "timeout": "10m"}
+        first = {"name": "data", "target": target, "data": {"set": "a"}, "verify": [check]}
+        task = self.request(name, changes=[first, step | {"dependsOn": ["data"]}], **terms)
+        until("it waits for its check", lambda: "waiting for checks" in self.status(task)["message"], every=1)
+        return task
+
+    def load(self, task):
+        self.person.patch(make("ConfigMap", task["metadata"]["name"], self.name), {"data": {"loaded": "yes"}})
+
     def revoke(self, size):
         self.size = size
         self.expect_running()
@@ -521,18 +533,10 @@ class GrantStory(EndStory):
 
     def late_steps(self):
         def request(name, **terms):
-            """A task whose Job is due when a person has changed a ConfigMap."""
-            target = {"apiVersion": "v1", "kind": "ConfigMap", "name": name}
-            check = {"name": "loaded", "object": target | {"expression": "has(object.data.loaded)"}, "timeout": "10m"}
-            first = {"name": "data", "target": target, "data": {"set": "a"}, "verify": [check]}
-            job = self.step(self.named("Job", name)) | {"dependsOn": ["data"]}
-            task = self.request(name, changes=[first, job], **terms)
-            maps = f"{self.admin.collection('ConfigMap', self.name)}?fieldSelector=metadata.name={name}"
-            until("the first step is applied", lambda: self.admin.send("GET", maps)["items"])
-            return task
+            return self.gated(name, self.step(self.named("Job", name)), **terms)
 
         def expect_no_start(task, cause):
-            self.person.patch(make("ConfigMap", task["metadata"]["name"], self.name), {"data": {"loaded": "yes"}})
+            self.load(task)
             until(f"the task says {cause!r}", lambda: self.pods() or cause in self.status(task)["message"])
             jobs = self.admin.send("GET", self.admin.collection("Job", self.name))["items"]
             require(not jobs, f"the Job of the {task['metadata']['name']} task was created after its end")

@@ -36,6 +36,13 @@ def node_pool(name):
     return make("NodePool", name, spec={"template": template, "disruption": disruption})
 
 
+def gpu_pool(namespace, size, ceiling):
+    machine = {"instanceType": TYPE, "gpuClass": "nvidia-h100-80gb", "gpusPerNode": 8, "region": "us-east-1"}
+    spec = {"initialReplicas": size, "floor": 0, "ceiling": ceiling, "labels": {"fleet": namespace}}
+    provider = {"provider": {"karpenter": {"nodeClassRef": NODE_CLASS}}}
+    return make("GPUNodePool", "pool", namespace, spec=machine | spec | provider)
+
+
 def room_of(pod):
     """In eighths of a node."""
     return 8 if "affinity" in pod["spec"] else max(1, gpus_of(pod))

@@ -151,18 +151,6 @@ class RollbackStory(GrantStory):
         until("it has left the grant", lambda: not self.status(self.grant)["grant"].get("gpus"))
         self.note = "the person has taken it over"
 
-    def gated(self, name, step, **terms):
-        """A task whose step is due when a person has changed a ConfigMap."""
-        target = {"apiVersion": "v1", "kind": "ConfigMap", "name": name}
-        check = {"name": "loaded", "object": target | {"expression": "has(object.data.loaded)"}, "timeout": "10m"}
-        first = {"name": "data", "target": target, "data": {"set": "a"}, "verify": [check]}
-        task = self.request(name, changes=[first, step | {"dependsOn": ["data"]}], **terms)
-        until("it waits for its check", lambda: "waiting for checks" in self.status(task)["message"], every=1)
-        return task
-
-    def load(self, task):
-        self.person.patch(make("ConfigMap", task["metadata"]["name"], self.name), {"data": {"loaded": "yes"}})
-
     def resizing(self, name, replicas):
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
         return {"name": "grow", "target": target, "spec": {"replicas": replicas}}
@@ -271,6 +259,25 @@ class RollbackStory(GrantStory):
         self.expect_steady(end, lambda: self.admin.get(scaler)["spec"]["maxReplicas"] == 2, "its lease has ended")
         self.refused(lambda: self.agent.patch(scaler, lease("2h", maxReplicas=3)), "its workload has the annotation")
         self.note = "both have stayed as they were kept"
+
+    def kept_autoscaler(self):
+        """A rollback leaves the autoscaler of a workload that a person has kept a moment before."""
+        server = self.person.create(self.named("Deployment", "server"))
+        scaler = self.person.create(self.scaler_of("server", 1))
+        target = {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "name": "server"}
+        check = self.workload("Job", "check", size=1, gpus=0)
+        check["spec"]["backoffLimit"] = 0
+        changes = [{"name": "grow", "target": target, "spec": {"minReplicas": 2, "maxReplicas": 2}}, self.step(check)]
+        self.task = self.request("change", changes=changes, onFailure="Rollback", lease="1h")
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        # Interlock reads the autoscaler again when its pods change.
+        until("the leased pods run", lambda: self.status(server).get("readyReplicas") == 2)
+        self.expect_steady(time.time() + 15, lambda: self.pods() == 2, "a pod has stopped")
+        self.person.patch(server, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        self.fail_check("")
+        until("it has ended", lambda: self.status(self.task)["phase"] in ("RolledBack", "Failed"), every=1)
+        require(self.admin.get(scaler)["spec"]["maxReplicas"] == 2, self.status(self.task)["message"])
+        self.note = "the autoscaler has stayed as it was kept"
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

@@ -18,7 +18,7 @@ from facts import FactsStory
 from grants import GrantStory
 from leftovers import LeftoverStory
 from plots import NAMED, find
-from pools import MovedJobStory
+from pools import PoolStory
 from releases import ChartStory, ReleaseStory
 from rights import RightsStory
 from rollbacks import RollbackStory
@@ -42,7 +42,7 @@ SETTLING = 40
 def tell(world, name, turn):
     plot = find(name)
     kinds = {
-        "pool": MovedJobStory,
+        "pool": PoolStory,
         "rights": RightsStory,
         "theft": TheftStory,
         "facts": FactsStory,

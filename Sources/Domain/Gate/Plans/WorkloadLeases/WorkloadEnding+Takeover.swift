@@ -64,7 +64,7 @@ extension WorkloadEnding {
     }
 
     func takeover(of live: JSONValue) -> Takeover? {
-        if live[path: "metadata", "annotations", InterlockKey.keep] != nil { return .kept }
+        if live.hasKeepAnnotation { return .kept }
         guard isDisguised != true else { return nil }
         let writers: [FieldWriter] = FieldWriter.all(of: live)
         if let tool = writers.first(where: { $0.syncTool != nil && isClaimed(by: $0, in: live) })?.syncTool {
@@ -181,4 +181,9 @@ extension WorkloadEnding {
     private static func value(at steps: [String], in object: JSONValue?) -> JSONValue? {
         steps.reduce(object) { $0?[$1] }
     }
+}
+
+extension JSONValue {
+    /// Whether a person has told Interlock not to end this object.
+    package var hasKeepAnnotation: Bool { self[path: "metadata", "annotations", InterlockKey.keep] != nil }
 }

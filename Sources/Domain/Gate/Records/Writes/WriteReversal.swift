@@ -163,7 +163,7 @@ package struct WriteReversal: Sendable, Hashable {
         {
             return "its deletion would lose data; delete it yourself if you accept that"
         }
-        if object[path: "metadata", "annotations", InterlockKey.keep] != nil {
+        if object.hasKeepAnnotation {
             return "it has the annotation \(InterlockKey.keep)"
         }
         return RecordedWrite.digest(ofCreated: object, kind: write.kind) == write.contentDigest

@@ -2,6 +2,18 @@ import Findings
 import InterlockAPI
 import JSON
 
+extension Snapshot {
+    /// Evaluates a step of an admitted plan. The plan shows no loss that its grant allows, also not for a Service or a
+    /// ConfigMap, which has no lease, so the step is evaluated under the same grant.
+    package func evaluate(step request: ChangeRequest, of plan: PlanStatus) throws(NotReady) -> GateInput {
+        var request: ChangeRequest = request
+        if let grant = plan.changes.first(where: { $0.name == request.changes.first?.name })?.grant {
+            request.grantChoice = .named(grant)
+        }
+        return try evaluate(admitted: request)
+    }
+}
+
 /// A task can reach a step long after its admission, when other writes have changed the pods that the step counted on.
 extension GateInput {
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.

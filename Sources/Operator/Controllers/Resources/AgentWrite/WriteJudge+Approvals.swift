@@ -125,13 +125,7 @@ extension WriteJudge {
         let priced: GateInput =
             try request.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
         if let rise = Gate.priceRise(of: priced, since: plan, approvedIn: status.approvals) { return rise }
-        // The other writes of a command can make up for a Service, a ConfigMap or a deletion that looks harmful alone.
-        let stopsPods: Bool =
-            change.kind == .pod
-            || (change.operation == .apply && request.changes.contains { policies.workloadKinds.mayRunPods($0.kind) })
-        // A plan omits the losses that its grant allows.
-        let isGranted: Bool = plan.changes.contains { $0.name == step && $0.grant != nil }
-        if task.spec.writes.count == 1 || stopsPods, !isGranted, let loss = input.loss(beyond: plan) { return loss }
+        if let loss = try snapshot.evaluate(step: request, of: plan).loss(beyond: plan) { return loss }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 

@@ -52,7 +52,7 @@ extension WriteJudge {
             return nil
         }
         let isOwn: Bool =
-            grant.owns(top) && top[path: "metadata", "annotations", InterlockKey.keep] == nil
+            grant.owns(top) && !top.hasKeepAnnotation
             && !context.cluster.workloadLeases.contains {
                 $0.grant == grant.id && $0.uid == uid
                     && ($0.isForeign == true

@@ -103,7 +103,7 @@ struct WriteVerdict: Sendable {
         // A lease can lower the limits of an autoscaler, but cannot take a new one back.
         guard plan.cost?.unnoticed != nil,
             change.verb != .create || write.write.target.kind != .horizontalPodAutoscaler,
-            write.write.after?[path: "metadata", "annotations", InterlockKey.keep] == nil
+            write.write.after?.hasKeepAnnotation != true
         else { return [] }
         let object: String = "\(write.review.resource.plural)/\(write.review.key.name) -n \(write.namespace)"
         let command: String = "kubectl annotate \(object) --overwrite \(InterlockKey.lease)=4h"

@@ -48,6 +48,23 @@ actor LeaseReader {
         }
     }
 
+    /// People set the annotation on the workload, also if only its autoscaler has a lease.
+    nonisolated func isWorkloadKept(of scaler: JSONValue, _ lease: WorkloadLease) async throws -> Bool {
+        guard lease.kind == .horizontalPodAutoscaler, lease.endedAt == nil,
+            let reference = scaler[path: "spec", "scaleTargetRef"], let version = reference["apiVersion"]?.stringValue,
+            let kind = reference["kind"]?.stringValue, let name = reference["name"]?.stringValue
+        else { return false }
+        var scaled: WorkloadLease = lease
+        (scaled.apiVersion, scaled.name) = (version, name)
+        scaled.kind = ChangeTarget(apiVersion: version, kind: kind, name: name).kind
+        do {
+            return try await workload(of: scaled)?.hasKeepAnnotation == true
+        } catch let status as Status where status.hasCode(.forbidden, .badRequest) {
+            // The end must not depend on a kind that no role opens. Its notice is on the autoscaler, which can be kept too.
+            return false
+        }
+    }
+
     /// Nil if it is gone.
     nonisolated func workload(of lease: WorkloadLease) async throws -> JSONValue? {
         guard let reference = try await reference(to: lease) else { return nil }

@@ -66,7 +66,7 @@ struct WorkloadEnder: Sendable {
             return reading
         }
         reading.isAdmittedAgain = lease.formerOwner != nil && list.hasAdmitted(ownerOf: lease)
-        reading.isScaledWorkloadKept = try await isKept(workloadOf: live)
+        reading.isScaledWorkloadKept = try await reader.isWorkloadKept(of: live, lease)
         if LeaseStep.needsSurroundings(lease, of: live, term: term, at: context.now()) {
             if isHeldByHalts { reading.halt = halt(of: live) }
             do {
@@ -91,23 +91,6 @@ struct WorkloadEnder: Sendable {
             }
         }
         return reading
-    }
-
-    /// People set the annotation on the workload, also if only its autoscaler has a lease.
-    private func isKept(workloadOf scaler: JSONValue) async throws -> Bool {
-        guard lease.kind == .horizontalPodAutoscaler, lease.endedAt == nil,
-            let reference = scaler[path: "spec", "scaleTargetRef"], let version = reference["apiVersion"]?.stringValue,
-            let kind = reference["kind"]?.stringValue, let name = reference["name"]?.stringValue
-        else { return false }
-        var scaled: WorkloadLease = lease
-        (scaled.apiVersion, scaled.name) = (version, name)
-        scaled.kind = ChangeTarget(apiVersion: version, kind: kind, name: name).kind
-        do {
-            return try await reader.workload(of: scaled)?[path: "metadata", "annotations", InterlockKey.keep] != nil
-        } catch let status as Status where status.hasCode(.forbidden, .badRequest) {
-            // The end must not depend on a kind that no role opens. Its notice is on the autoscaler, which can be kept too.
-            return false
-        }
     }
 
     private var list: WorkloadList {

@@ -15,15 +15,18 @@ extension WorkloadLeaseReconciler {
         let unleased: WorkloadLease? = context.cluster.countedWorkloads.lazy.filter {
             $0.name == target.name && $0.endedAt == nil && $0.ending != nil
         }.map { WorkloadLease($0) }.first(where: isOfTarget)
-        guard let known = unleased ?? context.cluster.workloadLeases.first(where: isOfTarget) else { return }
+        guard let known = unleased ?? context.cluster.workloadLeases.last(where: isOfTarget) else { return }
+        let reader = LeaseReader(context, in: namespace)
         var found: JSONValue? = stored
-        if found == nil { found = try await LeaseReader(context, in: namespace).workload(of: known) }
+        if found == nil { found = try await reader.workload(of: known) }
         guard let live = found else { return }
-        if let unleased, unleased.isTakenOver(live) {
+        let isWorkloadKept: Bool = try await reader.isWorkloadKept(of: live, known)
+        if let unleased, isWorkloadKept || unleased.isTakenOver(live) {
             try await pipeline.ledgers.updateWorkloads { $0.forgetEnding(of: unleased) }
         }
         func isTaken(_ lease: WorkloadLease) -> Bool {
-            isOfTarget(lease) && lease.uid == live[path: "metadata", "uid"]?.stringValue && lease.isTakenOver(live)
+            isOfTarget(lease) && lease.uid == live[path: "metadata", "uid"]?.stringValue
+                && (isWorkloadKept || lease.isTakenOver(live))
         }
         try await follow(in: namespace, grants: context.cluster.grants(in: namespace), where: isTaken)
     }

@@ -169,11 +169,14 @@ extension TaskReconciler {
             change: step.change, admitted: step.admitted, step: step.status, live: live, task: step.task,
             admission: step.admission, now: step.now)
         guard step.record(action) else { return }
-        if let live, let replicas = step.admitted.spec?["replicas"]?.integerValue.flatMap({ Int(exactly: $0) }),
-            let message = admission.denialMessage(forLease: replicas, of: step.task, on: live, at: step.now)
-        {
-            step.hold(message)
-            return
+        if let live, let replicas = step.admitted.spec?["replicas"]?.integerValue.flatMap({ Int(exactly: $0) }) {
+            if let message = admission.denialMessage(forLease: replicas, of: step.task, on: live, at: step.now) {
+                return step.hold(message)
+            }
+            let request: ChangeRequest = admission.request(forLease: replicas, of: step.task, on: live)
+            if let result = admission.newGrant(leftBy: request, of: step.task, at: step.now) {
+                return try step.record(result, written: "")
+            }
         }
         if step.status.phase == .pending { step.countAttempt() }
         step.wait("waiting for \(step.admitted.title) to adopt the lease")

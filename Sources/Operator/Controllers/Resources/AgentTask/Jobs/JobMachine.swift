@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -77,7 +78,7 @@ enum JobMachine {
 
     /// Whether a person keeps a Job that has not finished.
     static func isKept(_ job: JSONValue) -> Bool {
-        job[path: "metadata", "annotations", InterlockKey.keep] != nil && job.jobEnd == nil
+        job.hasKeepAnnotation && job.jobEnd == nil
     }
 
     static func isOwned(_ object: JSONValue, by uid: String) -> Bool {

@@ -135,7 +135,7 @@ extension TaskReconciler {
             if job.map(JobMachine.isKept) == true {
                 next = next ?? .seconds(30)
             } else if let job, JobMachine.isOwned(job, by: task.metadata.uid),
-                job[path: "metadata", "annotations", InterlockKey.keep] == nil,
+                !job.hasKeepAnnotation,
                 let uid = job[path: "metadata", "uid"]?.stringValue,
                 try await gate.perform(.end(reference, uid: uid), for: task, at: now) != .written
             {

@@ -50,7 +50,8 @@ struct WriteGate: Sendable {
             return result
         }
         if fresh == nil, case .change = prepared.purpose,
-            let result = newGrant(leftBy: prepared.changes, of: task, by: agent.known, at: now)
+            let result = admission.newGrant(
+                leftBy: admission.request(of: task, for: prepared.changes), of: task, at: now)
         {
             return result
         }
@@ -106,10 +107,6 @@ struct WriteGate: Sendable {
         let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
         var request: ChangeRequest = admission.request(of: task, for: changes)
         request.agent = agent
-        // The plan shows no loss that its grant allows, also not for a Service or a ConfigMap, which has no lease.
-        if let grant = plan.changes.first(where: { $0.name == changes.first?.name })?.grant {
-            request.grantChoice = .named(grant)
-        }
         for index in request.changes.indices {
             request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
         }
@@ -117,7 +114,7 @@ struct WriteGate: Sendable {
         var result: WriteResult?
         do throws(NotReady) {
             let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
-                admitted: request)
+                step: request, of: plan)
             if let loss = input.loss(beyond: plan) {
                 result = .differs(loss)
             } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
@@ -128,27 +125,6 @@ struct WriteGate: Sendable {
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
-    }
-
-    /// A grant also bounds the remaining steps of a task that was admitted before it, unless a person has approved them.
-    private func newGrant(
-        leftBy changes: [TargetChange], of task: AgentTask, by agent: RequestingAgent?, at now: Timestamp
-    )
-        -> WriteResult?
-    {
-        let periods: [GrantPeriod] = context.cluster.workloadLedger.current?.status.grants ?? []
-        guard let verdict = task.status.verdict, verdict.decision != .requireApproval,
-            periods.contains(where: { $0.namespace == task.key.namespace && $0.until > now })
-        else { return nil }
-        var request: ChangeRequest = admission.request(of: task, for: changes)
-        request.agent = agent
-        do throws(NotReady) {
-            let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(request)
-            guard let grant = input.leftGrant, Gate.newRequirement(of: input, since: verdict) != nil else { return nil }
-            return .differs("GPUs outside of grant \(grant.task) now require approval")
-        } catch {
-            return .held(error.description)
-        }
     }
 
     /// Takes the room that a restored workload needs in its grant. Otherwise its lease would also take it for a person's change.

@@ -122,13 +122,16 @@ struct PoolLeases: Sendable {
         guard let json = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)),
             let task = decodedTask(json, key), var lease = LeaseAdoption.activeLease(for: pool, by: task, at: now)
         else { return nil }
+        let change: ChangeRequest = admission.request(forLease: lease.replicas, of: task, on: pool)
+        // The task's reconciler finds the same, and plans it again.
+        guard admission.newGrant(leftBy: change, of: task, at: now) == nil else { return nil }
         lease.poolUID = pool.metadata.uid
         var status = pool.status
         status.take(lease, at: now)
         let event = LeaseEvents.adopted(lease, status)
         status.report(event, on: pool, now: now)
         let request = AdmissionRequest(
-            .lease, of: pool, change: admission.request(forLease: lease.replicas, of: task, on: pool),
+            .lease, of: pool, change: change,
             basis: .admittedTask(task.status.changing, admission.agent(of: task)))
         let outcome = try await pipeline.admit(request, at: now) { _ in
             (status, .pool(pool.key, uid: pool.metadata.uid, version: pool.metadata.resourceVersion, status: status))
