@@ -723,10 +723,10 @@ class ChartStory(ReleaseStory):
             self.expect("only ready pod", "upgrade", "web", self.chart)
         require("-bad" not in str(self.admin.get(server)["spec"]), "the write has passed")
 
-    def expect_removal_to_wait(self, removed, user):
+    def expect_removal_to_wait(self, removed, user, added):
         """A person's workload comes to depend on an object between the approval of its removal and the upgrade."""
         (self.chart / "templates/2.yaml").unlink()
-        self.save(self.web, self.role)
+        self.save(self.web, added)
         text = self.helm("upgrade", "web", self.chart)
         task = re.search(r"interlock wait (helm-\S+)", text)
         require(task, f"helm upgrade made no request: {text}")
@@ -736,14 +736,18 @@ class ChartStory(ReleaseStory):
         text = self.helm("upgrade", "web", self.chart)
         items = self.admin.send("GET", self.admin.collection(removed["kind"], self.name))["items"]
         require(any(item["metadata"]["name"] == "extra" for item in items), f"helm upgrade has removed it: {text}")
-        self.note = "what the person needs has stayed"
+        require("outdated" in text and "interlock wait helm-" in text, f"it has begun, or made no request: {text}")
+        self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", text)[1], self.name))
+        text = self.helm("upgrade", "web", self.chart)
+        require("STATUS: deployed" in text, f"the second approval did not apply: {text}")
+        self.note = "what the person needs has stayed until its loss was approved"
 
     def approved_removal(self):
         extra, user = make("ConfigMap", "extra", self.name, data={"a": "1"}), self.workload("Job", "user", 1, 0)
         user["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "extra"}}]
         self.save(self.web, make("ConfigMap", "settings", self.name), extra)
         self.install_under_limit(1)
-        self.expect_removal_to_wait(extra, user)
+        self.expect_removal_to_wait(extra, user, self.role)
 
     def granted_removal(self):
         """A grant lets its agent delete a CronJob, but not the Job that a person has started from it."""
@@ -756,9 +760,9 @@ class ChartStory(ReleaseStory):
         owner = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "extra", "controller": True}
         user = self.workload("Job", "user", size=1)
         user["metadata"]["ownerReferences"] = [owner | {"uid": self.admin.get(extra)["metadata"]["uid"]}]
-        self.role = self.workload("Deployment", "cache", size=1, gpus=0)
-        self.role["metadata"]["annotations"]["example.com/unknown"] = "1"
-        self.expect_removal_to_wait(extra, user)
+        cache = self.workload("Deployment", "cache", size=1, gpus=0)
+        cache["metadata"]["annotations"]["example.com/unknown"] = "1"
+        self.expect_removal_to_wait(extra, user, cache)
 
     def halted_release(self):
         self.save_bad_upgrade()

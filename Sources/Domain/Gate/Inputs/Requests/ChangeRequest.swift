@@ -201,7 +201,7 @@ public struct TargetChange: Sendable, Hashable {
 
 extension TargetChange {
     /// The change of the task that writes it. The name of an indirect change begins with its actor's.
-    var stepName: String { String(name.prefix { $0 != "/" }) }
+    package var stepName: String { String(name.prefix { $0 != "/" }) }
 
     /// The name of a Role can be any text, and must not pass for a part of a sentence.
     var shownTarget: String {

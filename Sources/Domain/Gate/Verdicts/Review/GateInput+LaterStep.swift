@@ -3,11 +3,12 @@ import InterlockAPI
 import JSON
 
 extension Snapshot {
-    /// Evaluates a step of an admitted plan. The plan shows no loss that its grant allows, also not for a Service or a
-    /// ConfigMap, which has no lease, so the step is evaluated under the same grant.
+    /// Evaluates steps of an admitted plan. The plan shows no loss that its grant allows, also not for a Service or a
+    /// ConfigMap, which has no lease, so they are evaluated under the same grant.
     package func evaluate(step request: ChangeRequest, of plan: PlanStatus) throws(NotReady) -> GateInput {
         var request: ChangeRequest = request
-        if let grant = plan.changes.first(where: { $0.name == request.changes.first?.name })?.grant {
+        let steps: Set<String> = Set(request.changes.map(\.stepName))
+        if let grant = plan.changes.first(where: { $0.grant != nil && steps.contains($0.name) })?.grant {
             request.grantChoice = .named(grant)
         }
         return try evaluate(admitted: request)

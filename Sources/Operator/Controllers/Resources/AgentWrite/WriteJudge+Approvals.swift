@@ -50,19 +50,7 @@ extension WriteJudge {
         guard task.status.phase == .applying, !task.spec.suspend, !task.metadata.isBeingDeleted,
             let step = write.step(in: task), let index = task.status.steps.firstIndex(where: { $0.name == step })
         else { return nil }
-        let named = changes.map { change in
-            var change = change
-            change.name = step + change.name.dropFirst(AgentWrite.name.count)
-            let planned: PlannedChange? = task.status.plan?.changes.first { $0.name == change.name }
-            change.state.plannedLease = planned?.lease
-            // A hook can have got another name, and its room is reserved under the planned one.
-            if change.name == step, let planned { change.target = planned.target }
-            return change
-        }
-        var change = pipeline.admission.request(of: task, for: named)
-        // Use the user and groups of this request, which may have changed since the plan.
-        (change.requester, change.requesterGroups) = (write.review.user, write.review.groups)
-
+        let change: ChangeRequest = self.request(of: task, for: changes.map { task.planned($0, as: step) }, by: write)
         var request = AdmissionRequest(
             .write, of: task, change: change,
             basis: .admittedTask(task.status.changing, pipeline.admission.agent(of: task)))
@@ -108,6 +96,37 @@ extension WriteJudge {
         case .admitted: throw ControllerError.outdatedRead("AgentTask \(task.key)")
         case .stopped(let stop): return try stoppedVerdict(stop)
         }
+    }
+
+    /// Takes the admission from a command that would now cause a loss that its plan does not show. Each write is checked
+    /// too, but a refusal halfway leaves a part of the command applied.
+    ///
+    /// - Returns: that loss; nil if the admission holds.
+    func outdate(_ task: AgentTask, beforeCommand whole: AgentWrite) async throws -> String? {
+        guard let plan = task.status.plan, !task.status.hasBegunWrites else { return nil }
+        var changes: [TargetChange] = []
+        for (write, requested) in zip(whole.parts, whole.task.spec.writes) {
+            guard let step = write.planned(among: plan.changes)?.name else { continue }
+            changes += whole.request.changes.filter { $0.stepName == requested.name }.map { task.planned($0, as: step) }
+        }
+        let change: ChangeRequest = request(of: task, for: changes, by: whole)
+        let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
+            .evaluate(step: change, of: plan)
+        guard let loss = input.loss(beyond: plan) else { return nil }
+        if let doubt = input.doubt { throw doubt }
+        guard !whole.review.isDryRun else { return loss }
+        var status: AgentTaskStatus = task.status
+        status.steps = status.steps.map { WriteMachine.outdated($0, because: loss) }
+        // After a conflict, the next attempt finds the same loss.
+        _ = try await context.write(status, of: task)
+        return loss
+    }
+
+    private func request(of task: AgentTask, for changes: [TargetChange], by write: AgentWrite) -> ChangeRequest {
+        var request: ChangeRequest = pipeline.admission.request(of: task, for: changes)
+        // Use the user and groups of this request, which may have changed since the plan.
+        (request.requester, request.requesterGroups) = (write.review.user, write.review.groups)
+        return request
     }
 
     /// Why a write now does more than its admitted step; nil if it does not.
@@ -304,6 +323,17 @@ extension ChangeRequest {
 }
 
 extension AgentTask {
+    /// A change of a write under the name, and with the lease, that it has in the plan.
+    fileprivate func planned(_ written: TargetChange, as step: String) -> TargetChange {
+        var change: TargetChange = written
+        change.name = step + written.name.dropFirst(written.stepName.count)
+        let planned: PlannedChange? = status.plan?.changes.first { $0.name == change.name }
+        change.state.plannedLease = planned?.lease
+        // A hook can have got another name, and its room is reserved under the planned one.
+        if change.name == step, let planned { change.target = planned.target }
+        return change
+    }
+
     /// Whether a decision on one step of the other version still holds.
     fileprivate func hasSameTerms(as other: AgentTask) -> Bool {
         metadata.uid == other.metadata.uid && metadata.generation == other.metadata.generation

@@ -141,13 +141,18 @@ extension WriteJudge {
     {
         let writes: [ObjectWrite] = whole.parts
         guard !writes.isEmpty else { return nil }
-        let earlier: AgentTask? = try await openTask(forAllOf: whole)
-        if earlier?.status.phase == .applying { return nil }
+        var earlier: AgentTask? = try await openTask(forAllOf: whole)
+        var staleness: String?
+        var patience: Duration = Self.listPatience
+        if let admitted = earlier, admitted.status.phase == .applying {
+            try await waitForLists(within: &patience)
+            guard let loss = try await outdate(admitted, beforeCommand: whole) else { return nil }
+            (earlier, staleness) = (nil, "The approval of AgentTask \(admitted.metadata.name) is outdated: \(loss).")
+        }
         let policies: PolicySet = context.cluster.policySetNow
         if whole.request.changes.contains(where: { policies.audits($0, of: whole.request) }) { return nil }
         var verdict: WriteVerdict = preview(whole)
         if verdict.outcome == .undecided {
-            var patience: Duration = Self.listPatience
             try await waitForLists(within: &patience)
             verdict = preview(whole)
         }
@@ -166,7 +171,9 @@ extension WriteJudge {
                     "The request omits what only its rollback does, because a policy or a limit does not allow that."
                 )
             }
-            if earlier == nil, part == nil, let unused = unusedApproval(ofCommand: whole) {
+            if let staleness {
+                verdict.advice.append(staleness)
+            } else if earlier == nil, part == nil, let unused = unusedApproval(ofCommand: whole) {
                 verdict.advice.append(
                     "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. Either an object has changed since, or the chart renders a random value or the time. In that case, no approval applies until you pass a fixed value."
                 )
