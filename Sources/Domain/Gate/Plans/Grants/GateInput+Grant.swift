@@ -9,6 +9,9 @@ extension GateInput {
     /// What the workload of the request needs under a grant; nil if that has no limit.
     var leasedSize: LeasedSize? { changes.first.flatMap { LeasedSize(of: $0, context.policies.workloadKinds) } }
 
+    /// What the pods of that workload cost together; nil if they have no price.
+    package var requestedHourly: Money? { (changes.first?.workload?.after.hourly).flatMap { $0 > .zero ? $0 : nil } }
+
     /// What an approver has to accept before the request joins its grant, in words; nil if nothing.
     package var unacceptedByGrant: String? {
         let values: [String] = changes.flatMap { change in

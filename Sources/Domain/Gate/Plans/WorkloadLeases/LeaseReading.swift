@@ -23,6 +23,8 @@ package struct LeaseReading: Sendable {
     package let live: JSONValue?
     /// What it requests now; nil if that was not asked.
     package var size: LeasedSize?
+    /// For a workload that somebody has taken over: the hourly cost of its present spec.
+    package var requestedHourly: Money?
     /// Nil while pods or nodes are unread.
     package var costs: LeaseCosts?
     /// Nil if they are not needed, or if `problem` says why they are unknown.

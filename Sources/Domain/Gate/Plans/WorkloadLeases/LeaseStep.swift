@@ -214,12 +214,17 @@ package struct LeaseStep: Sendable {
         }
         // Its new pods may not run yet.
         let isStarting: Bool =
-            reading.live.map { $0.number(at: "status", "readyReplicas") < $0.number(at: "spec", "replicas") } ?? false
-        if lease.hourly ?? .zero == .zero || isStarting {
-            lease.hourly = [lease.hourly == .zero ? nil : lease.hourly, reading.costs?.estimates[lease.id]].compactMap(
-                \.self
-            ).max()
+            reading.live.map {
+                $0.number(at: "status", "readyReplicas") < $0.number(at: "spec", "replicas")
+                    || (takeover == .raised && $0.number(at: "status", "ready") < $0.number(at: "spec", "parallelism"))
+            } ?? false
+        let measured: Money? = lease.hourly == .zero ? nil : lease.hourly
+        if measured == nil || isStarting {
+            let estimate: Money? = reading.requestedHourly ?? reading.costs?.estimates[lease.id]
+            lease.hourly = [measured, estimate].compactMap(\.self).max()
         }
+        // The old pods of a rollout are about to go.
+        if takeover == .rewritten, let requested = reading.requestedHourly { lease.hourly = requested }
         lease.currency = lease.currency ?? reading.costs?.currency
     }
 

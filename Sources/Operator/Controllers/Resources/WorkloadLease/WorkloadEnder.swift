@@ -79,13 +79,19 @@ struct WorkloadEnder: Sendable {
         // Without any write, a workload can finish or lose its autoscaler, and a Job can have fewer completions left than pods.
         let mayHaveChanged: Bool =
             lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind) || live[path: "status", "succeeded"] != nil
-        if lease.grant != nil, lease.endedAt == nil, lease.noticeAt == nil, mayHaveChanged, !isOver {
+        let needsSize: Bool =
+            lease.grant != nil && lease.endedAt == nil && lease.noticeAt == nil && mayHaveChanged && !isOver
+        let isTakenOver: Bool = lease.isTakenOver(live)
+        if needsSize || isTakenOver {
             do {
                 let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
                     TargetChange(unchanged: live))
-                reading.size = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change))
-                    .leasedSize(
-                        after: lease.size)
+                let input: GateInput = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change))
+                if needsSize { reading.size = input.leasedSize(after: lease.size) }
+                if isTakenOver { reading.requestedHourly = input.requestedHourly }
+            } catch  where !needsSize {
+                // A takeover must not wait for its price. Its notice then has the last known one.
+                try Task.checkCancellation()
             } catch let status as Status where status.hasCode(.forbidden) {
                 // It keeps its room in the grant, and its notice must not wait for a permission.
             }
