@@ -1393,6 +1393,9 @@ spec:
                               text:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
+                              outage:
+                                description: Whether the workload keeps no ready pod.
+                                type: boolean
                             required:
                             - type
                             - text
@@ -8429,6 +8432,9 @@ spec:
                               text:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
+                              outage:
+                                description: Whether the workload keeps no ready pod.
+                                type: boolean
                             required:
                             - type
                             - text
@@ -11750,6 +11756,9 @@ spec:
                               text:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
+                              outage:
+                                description: Whether the workload keeps no ready pod.
+                                type: boolean
                             required:
                             - type
                             - text
@@ -15418,6 +15427,9 @@ spec:
                                 text:
                                   description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                   type: string
+                                outage:
+                                  description: Whether the workload keeps no ready pod.
+                                  type: boolean
                               required:
                               - type
                               - text

@@ -18,9 +18,11 @@ package enum ManifestPrediction {
         do { result = try await apply(manifest) } catch let rejection {
             // The new fields can be invalid beside the old ones, such as a second port with the same name.
             do {
-                guard let merged = try ClientSideMerge.result(of: manifest, after: earlier, on: live) else {
-                    throw rejection
-                }
+                // The patch of another kind, such as a PodDisruptionBudget or a custom resource, replaces its lists.
+                let merged: JSONValue =
+                    try ClientSideMerge.result(of: manifest, after: earlier, on: live)
+                    ?? live.merging(patch: manifest)
+                    .removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
                 return try await replace(merged).merging(patch: withoutStatus)
             } catch { throw rejection }
         }

@@ -33,7 +33,7 @@ class PoolStory(GrantStory):
         change = {"name": "more", "target": {"kind": "GPUNodePool", "name": "pool"}, "spec": {"replicas": 5}}
         check["spec"]["activeDeadlineSeconds"] = 600
         task = self.request("burst", lease="20m", changes=[check, change | {"dependsOn": ["check"]}])
-        require(self.status(task)["verdict"]["decision"] == "Allow", f"it needed a person: {self.status(task)['verdict']}")
+        require(self.status(task)["verdict"]["decision"] == "Allow", "the task has needed a person")
         until("the check runs", lambda: self.observer.running(self.name, "check"))
         self.begin(gpus=1)
         until("the grant is revoked", self.revoked_at, every=2)

@@ -764,6 +764,28 @@ class ChartStory(ReleaseStory):
         cache["metadata"]["annotations"]["example.com/unknown"] = "1"
         self.expect_removal_to_wait(extra, user, cache)
 
+    def own_budget(self):
+        """The plan shows the loss under the budget that the command itself adds, so one approval is enough."""
+        server = self.workload("StatefulSet", "db", 2, 0)
+        self.save(server)
+        self.install_under_limit(1)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["db"]}]}
+        budget = make("PodDisruptionBudget", "db", self.name, spec={"minAvailable": 2, "selector": selector})
+        self.save(server, budget, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
+    def switched_budget(self):
+        """A client-side patch removes the one field of a budget while it adds the other."""
+        spec = {"selector": self.web["spec"]["selector"]}
+        budget = make("PodDisruptionBudget", "web", self.name, spec=spec | {"minAvailable": 1})
+        self.save(self.web, budget)
+        self.install_under_limit(1, "--server-side=false")
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web, budget | {"spec": spec | {"maxUnavailable": 1}}, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
+        require(self.admin.get(budget)["spec"] == budget["spec"], "the budget was not rolled back")
+
     def halted_release(self):
         self.save_bad_upgrade()
 

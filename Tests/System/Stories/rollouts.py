@@ -1,5 +1,7 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
+import functools
+
 from api import Failure, make, require, run, until
 from team import Team, patiently
 
@@ -55,6 +57,22 @@ class RolloutStory(Team):
         until("the neighbor has shrunk", lambda: self.status(second).get("replicas") == 1)
         self.refused(lambda: self.agent.patch(first, patch), "PodDisruptionBudget")
         self.note = "the budget held"
+
+    def approved_outage(self):
+        """Somebody who accepts one ready pod fewer has not accepted that none is left."""
+        for name, is_scale in ("deleted", False), ("scaled", True):
+            item = self.server(name, 2, kind="StatefulSet", gpus=0)
+            spec = {"minAvailable": 2, "selector": item["spec"]["selector"]}
+            self.admin.create(make("PodDisruptionBudget", name, self.name, spec=spec))
+            send = functools.partial(self.agent.delete, make("Pod", f"{name}-0", self.name))
+            if is_scale:
+                send = functools.partial(self.agent.patch, item, {"spec": {"replicas": 1}})
+            self.admit(make("AgentTask", self.refused(send, "1 ready pod where"), self.name))
+            failing = make("Pod", f"{name}-{0 if is_scale else 1}", self.name)
+            self.admin.patch(failing, image("2-bad")["template"], media="strategic-merge-patch+json")
+            until("one pod is ready", lambda item=item: self.status(item).get("readyReplicas") == 1)
+            self.refused(send, "only ready pod" if is_scale else "last ready pod")
+        self.note = "the last ready pods stayed"
 
     def young_pods(self):
         """A second rollout would remove the only ready pod, because it is not yet available."""

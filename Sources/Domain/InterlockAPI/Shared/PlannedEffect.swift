@@ -11,6 +11,7 @@ package struct PlannedEffect: SchemaObject {
 
     package var type: Kind = .unknown
     package var text: String = ""
+    package var isOutage: Bool?
 
     package init() {}
 
@@ -19,5 +20,6 @@ package struct PlannedEffect: SchemaObject {
     package static let fields: [Field<Self>] = [
         .required("type", \.type, "Kind of harm. WorkLost includes an interrupted service."),
         .required("text", \.text, "What happens, for people, such as: deletes the volume data-db-2."),
+        .optional("outage", \.isOutage, "Whether the workload keeps no ready pod."),
     ]
 }

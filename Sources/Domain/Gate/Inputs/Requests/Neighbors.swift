@@ -51,3 +51,20 @@ extension TargetKind {
     /// For a built-in kind with a namespace, whose resource is known without discovery.
     package var inVersion1: ResourceKind { ResourceKind(group: group, version: "v1", kind: name, plural: usualPlural) }
 }
+
+extension TargetChange {
+    /// The PodDisruptionBudget as the change leaves it; nil for a deletion, and for other kinds.
+    package var resultingDisruptionBudget: JSONValue? {
+        let budgets: ResourceKind = Neighbors.Query.budgets.kind
+        guard kind.name == budgets.kind, kind.group == budgets.group, operation == .apply, let after else { return nil }
+        return ["metadata": ["name": .string(target)], "spec": after, "status": state.status ?? [:]]
+    }
+
+    /// The change with further budgets among its neighbors; nil if its effects depend on no budget.
+    package func held(byDisruptionBudgets further: [JSONValue]) -> TargetChange? {
+        guard case .found(let stored)? = state.neighbors.answers[.budgets] else { return nil }
+        var change: TargetChange = self
+        change.state.neighbors.answers[.budgets] = .found(stored + further)
+        return change
+    }
+}

@@ -24,6 +24,7 @@ struct PodLoss {
     var isCertain: Bool = true
 
     var ready: Int { pods.count(where: \.isReady) }
+    var stopsAll: Bool { turnover.remaining == 0 && baseline.remaining > 0 }
     fileprivate var condition: String { isCertain ? "" : " at the minimum of its autoscaler" }
 }
 
@@ -32,7 +33,7 @@ extension EffectSearch {
     mutating func judge(_ loss: PodLoss) {
         stop = PodStop(loss, of: change) ?? stop
         if let text = outage(in: loss) {
-            add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas)
+            add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         let isRelabeled: Bool = labels.map { $0 != PodView.template(in: change.before).labels } ?? false
@@ -50,7 +51,7 @@ extension EffectSearch {
     /// Nil if the workload keeps working.
     func outage(in loss: PodLoss) -> String? {
         let stops: String = loss.isCertain ? "stops" : "can stop"
-        if loss.turnover.remaining == 0, loss.baseline.remaining > 0 {
+        if loss.stopsAll {
             let pods: String = loss.ready == 1 ? "its only ready pod" : "its \(loss.ready) ready pods"
             return switch loss.cause {
             case .deletion where loss.ready > 1:

@@ -74,11 +74,14 @@ struct EffectSearch {
         (search.decoded, search.found) = (DecodedChange(other), [])
         search.searchWorkload()
         unasked = search.unasked
-        for effect in search.found.map(\.effect) { add(effect.type, "\(cause), which \(effect.text)") }
+        for effect in search.found.map(\.effect) {
+            add(effect.type, "\(cause), which \(effect.text)", isOutage: effect.isOutage == true)
+        }
     }
 
-    mutating func add(_ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false) {
-        let effect = PlannedEffect(type, text)
+    mutating func add(_ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false) {
+        var effect = PlannedEffect(type, text)
+        effect.isOutage = isOutage ? true : nil
         if !found.contains(where: { $0.effect == effect }) {
             found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork))
         }

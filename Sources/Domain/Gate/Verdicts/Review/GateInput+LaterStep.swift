@@ -20,12 +20,16 @@ extension GateInput {
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus) -> String? {
         for decoded in changes {
-            let known: [PlannedEffect.Kind] = plan.changes.filter { $0.name == decoded.change.name }.flatMap(\.effects)
-                .map(\.type)
-            // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-            let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first {
-                !$0.isOwnWork && $0.effect.type != .accessGained && !known.contains($0.effect.type)
-                    && decoded.harms.contains($0.effect)
+            let shown: [PlannedEffect] = plan.changes.filter { $0.name == decoded.change.name }.flatMap(\.effects)
+            let known: Set<String> = Set(shown.flatMap(\.degrees))
+            let keepsReplicas: Bool = decoded.change.after?["replicas"].podCount ?? 0 > 0
+            let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
+                let effect: PlannedEffect = found.effect
+                // Whether the requester may lose its own work depends on a history that the admission itself has changed.
+                if found.isOwnWork, effect.isOutage != true || !keepsReplicas { return false }
+                // The plans of earlier releases have only the text of an outage.
+                return effect.type != .accessGained && decoded.harms.contains(effect)
+                    && !known.isSuperset(of: effect.degrees) && !shown.contains { $0.text == effect.text }
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }

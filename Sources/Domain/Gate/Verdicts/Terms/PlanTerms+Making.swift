@@ -23,8 +23,8 @@ extension PlanTerms {
         isCostUnknown = plan.unknownCost == nil ? nil : true
         losses =
             plan.changes.flatMap { change in
-                change.effects.map(\.type).filter { $0 == .dataLost || $0 == .workLost }.map {
-                    "\(change.name) \($0.rawValue)"
+                change.effects.filter { $0.type == .dataLost || $0.type == .workLost }.flatMap(\.degrees).map {
+                    "\(change.name) \($0)"
                 }
             }.withoutRepetition
         drains = plan.changes.compactMap { change in
@@ -95,4 +95,9 @@ extension PlanStatus {
         // Without terms, an earlier release admitted the plan. It did not record which work the approvers saw.
         terms.flatMap { self.terms(approvedIn: approvals).reduce($0) { $0.continuing($1) }.drain(of: change) }
     }
+}
+
+extension PlannedEffect {
+    /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
+    var degrees: [String] { [type.rawValue] + (isOutage == true ? ["Outage"] : []) }
 }

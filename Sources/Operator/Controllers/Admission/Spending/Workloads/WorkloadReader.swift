@@ -161,6 +161,21 @@ package struct WorkloadReader: Sendable {
         return change
     }
 
+    /// The changes of one request, each also under the PodDisruptionBudgets that the changes before it store.
+    ///
+    /// The stored budgets still count, because the write that loosens one can fail.
+    func withPlannedBudgets(_ changes: [TargetChange], under policies: PolicySet) async throws -> [TargetChange] {
+        var (changes, planned): ([TargetChange], [JSONValue]) = (changes, [])
+        for (index, change) in changes.enumerated() {
+            if let budget = change.resultingDisruptionBudget {
+                planned.append(budget)
+            } else if !planned.isEmpty, let held = change.held(byDisruptionBudgets: planned) {
+                changes[index] = try await withNeighbors(held, under: policies)
+            }
+        }
+        return changes
+    }
+
     /// The change with the revisions of its target, and with whether it returns to the previous one.
     func withRevisions(_ change: TargetChange) async throws -> TargetChange {
         guard let query = change.revisionQuery, let uid = change.targetUID, let template = change.after?["template"]

@@ -174,7 +174,7 @@ extension TaskReconciler {
                 return step.hold(message)
             }
             let request: ChangeRequest = admission.request(forLease: replicas, of: step.task, on: live)
-            if let result = admission.newGrant(leftBy: request, of: step.task, at: step.now) {
+            if let result = gate.newGrant(leftBy: request, of: step.task, at: step.now) {
                 return try step.record(result, written: "")
             }
         }

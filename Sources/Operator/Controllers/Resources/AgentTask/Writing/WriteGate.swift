@@ -50,7 +50,7 @@ struct WriteGate: Sendable {
             return result
         }
         if fresh == nil, case .change = prepared.purpose,
-            let result = admission.newGrant(
+            let result = newGrant(
                 leftBy: admission.request(of: task, for: prepared.changes), of: task, at: now)
         {
             return result
@@ -125,6 +125,15 @@ struct WriteGate: Sendable {
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
+    }
+
+    /// Nil unless a grant that began after the admission keeps the step from going on.
+    func newGrant(leftBy step: ChangeRequest, of task: AgentTask, at now: Timestamp) -> WriteResult? {
+        do throws(NotReady) {
+            return try admission.newGrant(leftBy: step, of: task, at: now).map(WriteResult.differs)
+        } catch {
+            return .held(error.description)
+        }
     }
 
     /// Takes the room that a restored workload needs in its grant. Otherwise its lease would also take it for a person's change.

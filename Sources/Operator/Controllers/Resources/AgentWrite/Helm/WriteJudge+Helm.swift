@@ -124,7 +124,8 @@ extension WriteJudge {
             try await changes(
                 of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind == .configMap ? shared : nil)
         }
-        whole.request.changes = found.flatMap(\.self)
+        whole.request.changes = try await WorkloadReader(context, in: record.namespace)
+            .withPlannedBudgets(found.flatMap(\.self), under: context.cluster.policySetNow)
         whole.request.isApprovedRollback =
             record.helmCommand == .rollback
             && writes.contains { [whole] in

@@ -123,8 +123,12 @@ struct PoolLeases: Sendable {
             let task = decodedTask(json, key), var lease = LeaseAdoption.activeLease(for: pool, by: task, at: now)
         else { return nil }
         let change: ChangeRequest = admission.request(forLease: lease.replicas, of: task, on: pool)
-        // The task's reconciler finds the same, and plans it again.
-        guard admission.newGrant(leftBy: change, of: task, at: now) == nil else { return nil }
+        // In either case, the task's reconciler finds the same, and shows the reason.
+        do throws(NotReady) {
+            if try admission.newGrant(leftBy: change, of: task, at: now) != nil { return nil }
+        } catch {
+            return nil
+        }
         lease.poolUID = pool.metadata.uid
         var status = pool.status
         status.take(lease, at: now)
