@@ -764,7 +764,7 @@ class ChartStory(ReleaseStory):
         cache["metadata"]["annotations"]["example.com/unknown"] = "1"
         self.expect_removal_to_wait(extra, user, cache)
 
-    def own_budget(self):
+    def own_budget(self, **annotations):
         """The plan shows the loss under the budget that the command itself adds, so one approval is enough."""
         server = self.workload("StatefulSet", "db", 2, 0)
         self.save(server)
@@ -772,8 +772,32 @@ class ChartStory(ReleaseStory):
         server["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
         selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["db"]}]}
         budget = make("PodDisruptionBudget", "db", self.name, spec={"minAvailable": 2, "selector": selector})
+        budget["metadata"]["annotations"] = annotations
         self.save(server, budget, self.hook)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
+    def budget_hook(self):
+        self.own_budget(**{"helm.sh/hook": "pre-upgrade"})
+
+    def lower_minimum(self, kind="Deployment", size=4):
+        """The plan shows what a rollout and a lower minimum stop together, so one approval is enough."""
+        server, scaler = self.workload(kind, "db", size, 0), self.scaler_of("db", 9, size)
+        del server["spec"]["replicas"]
+        scaler["spec"]["scaleTargetRef"]["kind"] = kind
+        spec = {"minAvailable": 2, "selector": server["spec"]["selector"]}
+        budget = make("PodDisruptionBudget", "db", self.name, spec=spec)
+        self.save(server, scaler, budget)
+        self.install_under_limit(1)
+        until("its pods are ready", lambda: self.status(server).get("readyReplicas") == size)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        scaler["spec"]["minReplicas"] = size // 2
+        self.save(server, scaler, budget, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
+    def hidden_outage(self):
+        self.lower_minimum("StatefulSet", size=2)
+        tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        require("before a new one is ready" in str(tasks[0]["status"]["plan"]), "the plan omits the outage")
 
     def switched_budget(self):
         """A client-side patch removes the one field of a budget while it adds the other."""

@@ -157,6 +157,19 @@ struct TurnoverTests {
         }
     }
 
+    @Test(
+        "a loss under a budget does not hide the outage that it causes together with another change",
+        arguments: [true, false])
+    func hiddenOutage(isRolloutFirst: Bool) throws {
+        let live = try Live("StatefulSet", pods: ["old", "old"], budget: ["minAvailable": 2])
+        var rollout = live.world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": new])))
+        rollout.changes[0].name = "image"
+        var request = live.autoscaling(1, 5)
+        request.changes.insert(rollout.changes[0], at: isRolloutFirst ? 0 : request.changes.count)
+        let effects = Gate.assess(request, in: live.world.context).plan.changes.flatMap(\.effects)
+        #expect(effects.contains { $0.text.contains("its 2 ready pods before a new one is ready") })
+    }
+
     @Test("an autoscaler's stop is over once its minimum is back at the replicas")
     func undone() throws {
         let live = try Live("StatefulSet", pods: ["old", "old", "old"])

@@ -184,21 +184,22 @@ extension ChangeRequest {
     /// The request with each change knowing which pods the ones before it stop, so that their losses add up.
     ///
     /// - Parameter recent: of other requests.
-    /// - Returns: also the stops of its own changes. A change that loses work has none, because it waits for a person, and must
-    ///   not make a later one look harmless.
+    /// - Returns: also the stops of its own changes, for other requests. A change that loses work has none, because it waits for
+    ///   a person, and must not make another request look harmless.
     package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
         request: ChangeRequest, stops: [PodStop]
     ) {
         var (request, stops): (ChangeRequest, [PodStop]) = (self, [])
+        // One approval covers the whole request, so here a loss counts too, unless it leaves no pod for later changes to stop.
+        var earlier: [PodStop] = recent
         for (index, change) in changes.enumerated()
         where policies.workloadKinds.mayRunPods(change.kind) {
-            request.changes[index].state.otherStops =
-                (change.state.otherStops + recent + stops).withoutRepetition
+            request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
             guard change.state.status != nil else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
-            if let stop = search.stop, !search.found.contains(where: { $0.effect.type == .workLost }) {
-                stops.append(stop)
-            }
+            guard let stop = search.stop, !search.hasOutage else { continue }
+            earlier.append(stop)
+            if !search.found.contains(where: { $0.effect.type == .workLost }) { stops.append(stop) }
         }
         return (request, stops)
     }

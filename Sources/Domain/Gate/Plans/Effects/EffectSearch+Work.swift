@@ -130,7 +130,9 @@ extension EffectSearch {
         }
         guard live.ready > 0 else { return }
         let earlier: Int = found.count
-        for loss in losses(of: live, under: live.hasOutdated ? autoscaledRange() : nil) where found.count == earlier {
+        // One loss is enough, unless the next one is an outage.
+        for loss in losses(of: live, under: live.hasOutdated ? autoscaledRange() : nil)
+        where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
     }

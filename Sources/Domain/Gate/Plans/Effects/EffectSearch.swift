@@ -21,6 +21,7 @@ struct EffectSearch {
 
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }
+    var hasOutage: Bool { found.contains { $0.effect.isOutage == true } }
 
     init(_ decoded: DecodedChange, under policies: PolicySet, searchesSelectors: Bool = false) {
         self.decoded = decoded

@@ -80,15 +80,17 @@ struct LivePods {
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
         let result = PodTurnover(of: pods, to: spec, of: change.kind, replicas: size, current: revisions)
         guard change.kind == .deployment, size != replicas else { return result }
-        let rollout = PodTurnover(
-            of: pods, to: change.before, of: .deployment, replicas: replicas, current: current.before)
+        // An autoscaler's change has another template if an earlier write is about to begin a rollout.
+        let (rolling, updated): (JSONValue?, Set<String>) =
+            change.through != nil && revisions == current.after && change.changesTemplate
+            ? (spec, revisions) : (change.before, current.before)
+        let rollout = PodTurnover(of: pods, to: rolling, of: .deployment, replicas: replicas, current: updated)
         guard
-            Set(pods.map(\.revision)).count > 1
-                || rollout.stopped.contains(where: { !current.before.contains($0.revision) })
+            Set(pods.map(\.revision)).count > 1 || rollout.stopped.contains(where: { !updated.contains($0.revision) })
         else { return result }
         // During a rollout, a Deployment resizes all its ReplicaSets in proportion, including the one with the ready pods.
         let old: Int = max(
-            1, pods.count, replicas + RolloutStrategy(of: .deployment, change.before, replicas: replicas).surge)
+            1, pods.count, replicas + RolloutStrategy(of: .deployment, rolling, replicas: replicas).surge)
         let new: Int = size + RolloutStrategy(of: .deployment, spec, replicas: size).surge
         return new < old ? result.leaving(atMost: rollout.remaining * new / old, of: pods) : result
     }

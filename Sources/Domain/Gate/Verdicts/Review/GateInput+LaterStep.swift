@@ -20,7 +20,12 @@ extension GateInput {
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus) -> String? {
         for decoded in changes {
-            let shown: [PlannedEffect] = plan.changes.filter { $0.name == decoded.change.name }.flatMap(\.effects)
+            // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
+            let shown: [PlannedEffect] = plan.changes.filter {
+                $0.name == decoded.change.name
+                    || ($0.kind == decoded.change.kind && $0.target == decoded.change.target
+                        && !$0.name.hasPrefix(HelmRollback.writePrefix))
+            }.flatMap(\.effects)
             let known: Set<String> = Set(shown.flatMap(\.degrees))
             let keepsReplicas: Bool = decoded.change.after?["replicas"].podCount ?? 0 > 0
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in

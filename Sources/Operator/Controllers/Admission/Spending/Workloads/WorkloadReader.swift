@@ -165,8 +165,10 @@ package struct WorkloadReader: Sendable {
     ///
     /// The stored budgets still count, because the write that loosens one can fail.
     func withPlannedBudgets(_ changes: [TargetChange], under policies: PolicySet) async throws -> [TargetChange] {
-        var (changes, planned): ([TargetChange], [JSONValue]) = (changes, [])
-        for (index, change) in changes.enumerated() {
+        var changes: [TargetChange] = changes
+        // A plan lists the hooks last, although Helm can run them first.
+        var planned: [JSONValue] = changes.filter(\.isHelmHook).compactMap(\.resultingDisruptionBudget)
+        for (index, change) in changes.enumerated() where !change.isHelmHook {
             if let budget = change.resultingDisruptionBudget {
                 planned.append(budget)
             } else if !planned.isEmpty, let held = change.held(byDisruptionBudgets: planned) {
