@@ -279,6 +279,20 @@ class RollbackStory(GrantStory):
         require(self.admin.get(scaler)["spec"]["maxReplicas"] == 2, self.status(self.task)["message"])
         self.note = "the autoscaler has stayed as it was kept"
 
+    def kept_lease(self):
+        """A step's autoscaler was priced with the lease of its workload, which a person then keeps."""
+        server = self.named("Deployment", "server")
+        server["metadata"]["annotations"]["interlock.dev/lease"] = "1h"
+        self.write(lambda: self.agent.create(server))
+        until("its pod runs", self.pods)
+        target = {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "name": "server"}
+        task = self.gated("grow", {"name": "grow", "target": target, "spec": self.scaler_of("server", 3, 3)["spec"]})
+        self.person.patch(server, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        self.load(task)
+        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "Failed"), every=1)
+        require("would have no end" in self.status(task)["message"], self.status(task)["message"])
+        self.note = "the step has added no GPUs without an end"
+
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")
 

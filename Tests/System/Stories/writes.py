@@ -43,6 +43,24 @@ class WriteStory(Team):
             require("at most 137.60" in plan, f"the approver reads: {plan}")
         self.note = "both plans had a total"
 
+    def leased_autoscaler(self):
+        """The pods that an autoscaler adds end with the lease of their workload, so its plan has a total."""
+        server = self.workload("Deployment", "server", size=1)
+        server["metadata"]["annotations"]["interlock.dev/lease"] = "10h"
+        patiently(lambda: self.agent.create(server))
+        until("its pod runs", lambda: self.observer.running(self.name, "server"))
+        scaler = self.scaler_of("server", 4)
+        raising = {"spec": {"minReplicas": 3, "maxReplicas": 6}}
+        for send in lambda: self.agent.create(scaler), lambda: self.agent.patch(scaler, raising):
+            task = make("AgentTask", self.refused(send, "interlock wait"), self.name)
+            until("the task has a plan", lambda task=task: "plan" in self.status(task))
+            plan = " ".join(self.interlock("why", task["metadata"]["name"], check=False).split())
+            is_true = "in total" in plan and "Interlock ends what it starts" in plan and "permanent" not in plan
+            require(is_true, f"the approver reads: {plan}")
+            self.admit(task)
+            patiently(send)
+        self.note = "both plans had a total"
+
     def later_deadline(self):
         """The approver reads the same cost as for a new Job with that deadline."""
         job = self.workload("Job")

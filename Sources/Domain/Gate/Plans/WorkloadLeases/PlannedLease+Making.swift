@@ -97,6 +97,15 @@ extension PlannedLease {
         }
     }
 
+    /// For the workload of an autoscaler: its running lease, if that stops all its pods, and so also those that the autoscaler adds.
+    fileprivate init?(stopping scaled: TargetChange, in namespace: String, _ context: GateContext) {
+        guard let running = context.commitments.leases.first(where: { $0.isRunning(on: scaled, in: namespace) }),
+            running.ending.isCreated == true, running.grant == nil, let length = running.duration,
+            scaled.state.annotations[InterlockKey.keep] == nil
+        else { return nil }
+        self.init(length: length, ending: running.ending, start: .continued, since: running.from)
+    }
+
     private static func length(in annotation: String?) throws(WorkloadEnding.Refusal) -> DurationString? {
         guard let annotation, annotation != "none" else { return nil }
         guard let length = DurationString(parsing: annotation), LeasedChange.problem(length) == nil else {
@@ -166,12 +175,22 @@ extension ChangeRequest {
                 request.changes[index].state.leaseProblem = error.message
             }
         }
+        for (index, change) in request.changes.enumerated() where change.through != nil && change.state.lease == nil {
+            request.changes[index].state.lease = PlannedLease(stopping: change, in: namespace, context)
+        }
         return request
     }
 
     /// Whether a change, or the objects on which it acts, may get more GPUs.
     func addsGPUs(with change: TargetChange, _ kinds: WorkloadKinds) -> Bool {
         changes.contains { $0.stepName == change.name && kinds.mayGrow(by: [$0]) }
+    }
+}
+
+extension TargetChange {
+    /// The lease of its target. The workload of an autoscaler can instead have the lease of that autoscaler, or of a grant.
+    var ownLease: PlannedLease? {
+        through == nil || (state.lease?.ending.isCreated == true && !state.isGranted) ? state.lease : nil
     }
 }
 

@@ -16,7 +16,7 @@ extension ExplainedChange {
             let runs: String = change.createsHookTwice ? " that can run twice" : ""
             self.detail += "; as a hook\(runs), it replaces any earlier one, and Helm may delete it afterward"
         }
-        if let lease = change.state.lease, change.through == nil, !change.state.isGranted {
+        if let lease = change.ownLease, !change.state.isGranted {
             let time: String = lease.start == .continued ? "when its lease ends" : "after \(lease.length)"
             self.detail += "; \(time), Interlock \(lease.ending.words())"
         }

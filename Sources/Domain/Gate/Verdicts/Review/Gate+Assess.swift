@@ -136,7 +136,7 @@ extension Gate {
         planned.impact = impact
         planned.effect = change.effect
         planned.effects = change.harms
-        if change.change.through == nil { planned.lease = change.change.state.lease?.shownLength }
+        planned.lease = change.change.ownLease?.shownLength
         if change.change.state.isGranted { planned.grant = input.request.grant?.task }
         planned.routine = change.actions.compactMap(\.action.operation)
         planned.verb = change.change.direct?.verb

@@ -55,8 +55,9 @@ struct WriteGate: Sendable {
         {
             return result
         }
-        if case .change(let change, _, _) = write,
-            task.status.plan?.changes.contains(where: { $0.name == change.name && $0.lease != nil }) == true,
+        let names: [String] = prepared.changes.map(\.name)
+        if case .change = write,
+            task.status.plan?.changes.contains(where: { names.contains($0.name) && $0.lease != nil }) == true,
             let kept = prepared.changes.first(where: { $0.state.annotations[InterlockKey.keep] != nil })
         {
             return .refused("a person now keeps \(kept.kind.name) \(kept.target), so the change would have no end")
