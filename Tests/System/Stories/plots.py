@@ -88,6 +88,7 @@ NAMED = {
     **{name: Plot("pool", name) for name in ("moved-job", "earlier-lease")},
     **{name: Plot("chart", name) for name in ("approved-removal", "granted-removal", "own-budget", "switched-budget")},
     **{name: Plot("chart", name) for name in ("budget-hook", "lower-minimum", "hidden-outage")},
+    **{name: Plot("chart", name) for name in ("shared-outage", "reloaded-set")},
     **{name: Plot("grant", name) for name in ("careless", "orphans", "backlog", "one-action", "sweep", "from-zero")},
     **{name: Plot("leftover", name) for name in ("plain-delete", "persons-delete", "generated-name")},
     **{name: Plot("leftover", name) for name in ("lost-autoscaler", "paused-rollout", "owners-replicas")},

@@ -799,6 +799,37 @@ class ChartStory(ReleaseStory):
         tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
         require("before a new one is ready" in str(tasks[0]["status"]["plan"]), "the plan omits the outage")
 
+    def shared_outage(self):
+        """The outage of one workload counts against the budget that it shares with the next."""
+        first, second = self.workload("Deployment", "a", 1, 0), self.workload("Deployment", "b", 3, 0)
+        first["spec"]["strategy"] = {"type": "Recreate"}
+        second["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["a", "b"]}]}
+        budget = make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 3, "selector": selector})
+        self.save(first, second, budget)
+        self.install_under_limit(1)
+        for item in first, second:
+            item["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(first, second, budget, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        require("PodDisruptionBudget all" in str(tasks[0]["status"]["plan"]), "the plan omits the budget")
+
+    def reloaded_set(self):
+        """A reloader's restart and a scale-down each leave a ready pod, but not both together."""
+        server, settings = self.workload("StatefulSet", "db", 2, 0), make("ConfigMap", "db", self.name, data={"a": "1"})
+        server["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "db"
+        self.save(settings, server)
+        self.install_under_limit(1)
+        settings["data"]["a"], server["spec"]["replicas"] = "2", 1
+        self.save(settings, server)
+        text = self.helm("upgrade", "web", self.chart)
+        require("before a new one is ready" in text and "interlock wait helm-" in text, f"helm upgrade: {text}")
+        server["spec"]["replicas"] = 3
+        self.save(settings, server)
+        text = self.helm("upgrade", "web", self.chart)
+        require("STATUS: deployed" in text, f"a restart has kept a scale-up waiting: {text}")
+
     def switched_budget(self):
         """A client-side patch removes the one field of a budget while it adds the other."""
         spec = {"selector": self.web["spec"]["selector"]}

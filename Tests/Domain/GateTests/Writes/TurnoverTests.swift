@@ -170,6 +170,21 @@ struct TurnoverTests {
         #expect(effects.contains { $0.text.contains("its 2 ready pods before a new one is ready") })
     }
 
+    @Test("a scale-down counts together with the restart for a recent change of a ConfigMap", arguments: [1, 3])
+    func recentReload(replicas: Int) throws {
+        var live = try Live("StatefulSet", pods: ["old", "old"])
+        live.object["metadata"]?["annotations"] = ["configmap.reloader.stakater.com/reload": "web"]
+        live.world.neighbors?.append(live.object)
+        let (world, old) = (live.world, WriteWorld.object("ConfigMap", ["data": ["PORT": "1"]]))
+        let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
+        let scale = world.request(
+            ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": ["replicas": replicas.json]])))
+        let later = scale.addingUpStops(after: reload.addingUpStops(under: world.policies).stops, under: world.policies)
+        #expect(
+            [scale, later.request].map { Gate.assess($0, in: world.context).verdict.decision }
+                == [.allow, replicas == 1 ? .requireApproval : .allow])
+    }
+
     @Test("an autoscaler's stop is over once its minimum is back at the replicas")
     func undone() throws {
         let live = try Live("StatefulSet", pods: ["old", "old", "old"])

@@ -20,6 +20,8 @@ package struct PodStop: Sendable, Hashable {
     var rollout: RolloutProgress?
     /// Those that their owner or an autoscaler can replace while they are still terminating.
     var restored: Int = 0
+    /// Whether a reloader is about to give the workload a new template, whatever other writes do to its spec.
+    var isRestart: Bool = false
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 

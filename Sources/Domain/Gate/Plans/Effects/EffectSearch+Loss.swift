@@ -190,16 +190,19 @@ extension ChangeRequest {
         request: ChangeRequest, stops: [PodStop]
     ) {
         var (request, stops): (ChangeRequest, [PodStop]) = (self, [])
-        // One approval covers the whole request, so here a loss counts too, unless it leaves no pod for later changes to stop.
+        // One approval covers the whole request, so within it, a change that loses work counts too.
         var earlier: [PodStop] = recent
-        for (index, change) in changes.enumerated()
-        where policies.workloadKinds.mayRunPods(change.kind) {
-            request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
-            guard change.state.status != nil else { continue }
+        for (index, change) in changes.enumerated() {
+            if policies.workloadKinds.mayRunPods(change.kind) {
+                request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
+                guard change.state.status != nil else { continue }
+            } else if change.kind != .configMap {
+                continue
+            }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
-            guard let stop = search.stop, !search.hasOutage else { continue }
-            earlier.append(stop)
-            if !search.found.contains(where: { $0.effect.type == .workLost }) { stops.append(stop) }
+            let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
+            earlier += own
+            if !search.found.contains(where: { $0.effect.type == .workLost }) { stops += own }
         }
         return (request, stops)
     }

@@ -11,6 +11,9 @@ extension EffectSearch {
     /// Lists the ConfigMaps for which Reloader restarts a workload, whether or not its pods use them.
     private static let listedReloads: String = "configmap.reloader.stakater.com/reload"
 
+    /// Stands for a reloader's change of a spec.
+    static let reload: JSONValue = ["template": ["metadata": ["annotations": ["reloaded": "(now)"]]]]
+
     /// A new value in a ConfigMap gets the verdict of the restarts that it causes.
     mutating func searchReloads() {
         // A file has no running pods.
@@ -21,8 +24,7 @@ extension EffectSearch {
                 var restart: TargetChange = TargetChange(
                     name: change.name, kind: kind, target: name,
                     targetUID: workload[path: "metadata", "uid"]?.stringValue, before: workload["spec"],
-                    after: workload["spec"]?.merging(
-                        patch: ["template": ["metadata": ["annotations": ["reloaded": "(now)"]]]]))
+                    after: workload["spec"]?.merging(patch: Self.reload))
                 restart.state = WorkloadState(of: workload)
                 searchWorkload(in: restart, causedBy: "lets a reloader restart \(kind.name) \(Self.list([name]))")
             }

@@ -130,9 +130,16 @@ extension EffectSearch {
         }
         guard live.ready > 0 else { return }
         let earlier: Int = found.count
+        let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
+        var possible: [PodLoss] = losses(of: live, under: range)
+        // A restart has been judged with its ConfigMap, so it matters only beside a change that stops pods too.
+        if change.awaitsRestart, possible.contains(where: { $0.turnover.remaining < $0.baseline.remaining }),
+            let restarted = livePods(isRestarted: true)
+        {
+            possible = losses(of: restarted, under: range)
+        }
         // One loss is enough, unless the next one is an outage.
-        for loss in losses(of: live, under: live.hasOutdated ? autoscaledRange() : nil)
-        where found.count == earlier || (loss.stopsAll && !hasOutage) {
+        for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
     }

@@ -18,6 +18,8 @@ struct EffectSearch {
     private(set) var repair: Repair?
     /// What other changes must know about this one.
     var stop: PodStop?
+    /// The same for the workloads that a reloader restarts because of it.
+    private(set) var restarts: [PodStop] = []
 
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }
@@ -72,9 +74,15 @@ struct EffectSearch {
     mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
-        (search.decoded, search.found) = (DecodedChange(other), [])
+        (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
         search.searchWorkload()
         unasked = search.unasked
+        if let stop = search.stop {
+            restarts.append(
+                PodStop(
+                    kind: stop.kind, name: stop.name, remaining: stop.remaining, generation: stop.generation,
+                    isRestart: true))
+        }
         for effect in search.found.map(\.effect) {
             add(effect.type, "\(cause), which \(effect.text)", isOutage: effect.isOutage == true)
         }

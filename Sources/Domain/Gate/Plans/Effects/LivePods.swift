@@ -80,9 +80,9 @@ struct LivePods {
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
         let result = PodTurnover(of: pods, to: spec, of: change.kind, replicas: size, current: revisions)
         guard change.kind == .deployment, size != replicas else { return result }
-        // An autoscaler's change has another template if an earlier write is about to begin a rollout.
+        // An earlier write or a reloader can be about to begin the rollout, before the size changes.
         let (rolling, updated): (JSONValue?, Set<String>) =
-            change.through != nil && revisions == current.after && change.changesTemplate
+            (change.through != nil || change.awaitsRestart) && revisions == current.after && change.changesTemplate
             ? (spec, revisions) : (change.before, current.before)
         let rollout = PodTurnover(of: pods, to: rolling, of: .deployment, replicas: replicas, current: updated)
         guard
@@ -144,8 +144,11 @@ extension PodView {
 
 extension EffectSearch {
     /// Nil in a file, which has no status.
-    mutating func livePods() -> LivePods? {
-        let change: TargetChange = change.besideOtherStops
+    ///
+    /// - Parameter isRestarted: whether a reloader restarts the workload too.
+    mutating func livePods(isRestarted: Bool = false) -> LivePods? {
+        var change: TargetChange = change.besideOtherStops
+        if isRestarted { change.after = change.after?.merging(patch: Self.reload) }
         guard let status = change.state.status else { return nil }
         let ready: Int = (status["readyReplicas"] ?? status["numberReady"]).podCount ?? 0
         // The other controllers count a pod as ready during its grace period, so their status never suffices.
@@ -166,6 +169,11 @@ extension EffectSearch {
 }
 
 extension TargetChange {
+    /// Whether a reloader has yet to restart the target for an earlier change of a ConfigMap.
+    var awaitsRestart: Bool {
+        state.otherStops.contains { $0.isRestart && $0.isAbout(self) && $0.generation == state.generation }
+    }
+
     /// The change in the worst order with those that are not stored yet.
     fileprivate var besideOtherStops: TargetChange {
         var change: TargetChange = self
