@@ -289,9 +289,24 @@ class RollbackStory(GrantStory):
         task = self.gated("grow", {"name": "grow", "target": target, "spec": self.scaler_of("server", 3, 3)["spec"]})
         self.person.patch(server, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
         self.load(task)
-        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "Failed"), every=1)
-        require("would have no end" in self.status(task)["message"], self.status(task)["message"])
-        self.note = "the step has added no GPUs without an end"
+        self.expect_new_plan(task)
+
+    def expect_new_plan(self, task):
+        until("it has gone on", lambda: self.status(task)["phase"] != "Applying", every=1)
+        until("it is planned", lambda: self.status(task)["phase"] != "Planning", every=1)
+        require(self.status(task)["phase"] == "AwaitingApproval", self.status(task)["message"])
+        self.note = "the step has waited for a person"
+
+    def renewed_step(self):
+        """A step was priced with the rest of a short lease, which the agent then renews."""
+        server = self.named("Deployment", "server")
+        server["metadata"]["annotations"]["interlock.dev/lease"] = "10m"
+        self.passes(server)
+        until("its pod runs", self.pods)
+        task = self.gated("grow", self.resizing("server", 4))
+        patiently(lambda: self.agent.patch(server, {"metadata": {"annotations": {"interlock.dev/lease": "8h"}}}))
+        self.load(task)
+        self.expect_new_plan(task)
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

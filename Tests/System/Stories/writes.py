@@ -45,10 +45,7 @@ class WriteStory(Team):
 
     def leased_autoscaler(self):
         """The pods that an autoscaler adds end with the lease of their workload, so its plan has a total."""
-        server = self.workload("Deployment", "server", size=1)
-        server["metadata"]["annotations"]["interlock.dev/lease"] = "10h"
-        patiently(lambda: self.agent.create(server))
-        until("its pod runs", lambda: self.observer.running(self.name, "server"))
+        self.leased("server", "10h")
         scaler = self.scaler_of("server", 4)
         raising = {"spec": {"minReplicas": 3, "maxReplicas": 6}}
         for send in lambda: self.agent.create(scaler), lambda: self.agent.patch(scaler, raising):
@@ -60,6 +57,48 @@ class WriteStory(Team):
             self.admit(task)
             patiently(send)
         self.note = "both plans had a total"
+
+    def leased(self, name, length):
+        server = self.workload("Deployment", name, size=1)
+        server["metadata"]["annotations"]["interlock.dev/lease"] = length
+        patiently(lambda: self.agent.create(server))
+        until("its pod runs", lambda: self.observer.running(self.name, name))
+        return server
+
+    def annotate(self, client, item, name, value, **spec):
+        patch = {"metadata": {"annotations": {f"interlock.dev/{name}": value}}, "spec": spec}
+        return patiently(lambda: client.patch(item, patch))
+
+    def later_end(self):
+        """An approval for the rest of a lease covers neither its renewal nor a workload that a person keeps."""
+        for name, client, annotation in ("renewed", self.agent, ("lease", "3h")), ("kept", self.person, ("keep", "1")):
+            server = self.leased(name, "1h")
+            send = functools.partial(self.agent.create, self.scaler_of(name, 16))
+            self.admit(make("AgentTask", self.refused(send, "interlock wait"), self.name))
+            self.annotate(client, server, *annotation)
+            self.refused(send, "interlock wait")
+        self.note = "both writes have waited again"
+
+    def left_autoscaler(self):
+        """After a lease, the autoscaler of its workload does not make it a running service."""
+        server = self.leased("server", "30s")
+        patiently(lambda: self.agent.create(self.scaler_of("server", 3)))
+        until("the lease has ended", lambda: any(event[1] == "LeaseEnded" for event in self.events()), seconds=120)
+        self.refused(lambda: self.annotate(self.agent, server, "lease", None, replicas=1), "without an end")
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}, "/scale"), "without an end")
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}), "cannot have a lease")
+        self.note = "no restart has passed"
+
+    def two_leases(self):
+        """The replicas of an autoscaler's short lease must not stay for the long one of its workload."""
+        server, scaler = self.leased("server", "8h"), self.scaler_of("server", 1)
+        patiently(lambda: self.agent.create(scaler))
+        self.annotate(self.agent, scaler, "lease", "10m", maxReplicas=4)
+        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 4}}))
+        self.refused(lambda: self.agent.delete(scaler), "first scale it down to 1")
+        patiently(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}))
+        self.write(lambda: self.agent.delete(scaler))
+        self.note = "the autoscaler has stayed until its replicas were gone"
 
     def later_deadline(self):
         """The approver reads the same cost as for a new Job with that deadline."""

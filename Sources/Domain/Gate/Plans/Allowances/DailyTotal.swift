@@ -28,9 +28,10 @@ extension AllowanceBounds {
 }
 
 extension WorkloadChange {
-    /// Whether it has GPUs before the change that nothing takes back.
+    /// Whether it has GPUs before the change that nothing takes back. At zero it has none, whatever its autoscaler allows.
     fileprivate var runsWithoutEnd: Bool {
-        (most.before.gpus > 0 || most.before.hourly > .zero) && durationBefore == nil && lease?.ending.isCreated != true
+        !change.wakes && (most.before.gpus > 0 || most.before.hourly > .zero) && durationBefore == nil
+            && lease?.ending.isCreated != true
             && (lease == nil ? present?.time.leaseEnd == nil : lastingShare != 0)
     }
 }

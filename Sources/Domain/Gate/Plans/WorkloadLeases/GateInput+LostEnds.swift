@@ -67,6 +67,12 @@ extension GateInput {
             "it would keep the leased replicas of \(target.kind.name) \(target.name) after their end; remove those first"
     }
 
+    private func hasLease(_ workload: WorkloadID) -> Bool {
+        context.commitments.leases.contains {
+            $0.namespace == request.namespace && $0.id == workload && $0.endedAt == nil
+        }
+    }
+
     private func leftReplicas(of lease: WorkloadLease, after change: TargetChange) -> String? {
         guard lease.ending.isCreated != true else { return nil }
         let rest: JSONValue? = lease.ending.remainder(for: change.before)
@@ -77,9 +83,18 @@ extension GateInput {
         let isDeletedToo: Bool = request.changes.contains {
             $0.operation == .delete && $0.through == nil && WorkloadID($0.kind, $0.target) == target
         }
-        guard target != change.after?.scaleTarget, !isDeletedToo,
-            let least = lease.ending.patch["minReplicas"]?.integerValue
-        else { return nil }
+        guard target != change.after?.scaleTarget, !isDeletedToo else { return nil }
+        if let most = lease.ending.patch["maxReplicas"]?.integerValue, lease.endedAt == nil, hasLease(target) {
+            // A workload has one lease, so it cannot inherit that of its autoscaler beside its own.
+            let replicas: Int? = request.changes.first { $0.through != nil && $0.stepName == change.name }?.state
+                .replicas
+            let reported: Int? = change.state.status?["currentReplicas"].podCount
+            if replicas ?? reported ?? .max > most {
+                return
+                    "\(target.kind.name) \(target.name) would keep the leased replicas; first scale it down to \(most)"
+            }
+        }
+        guard let least = lease.ending.patch["minReplicas"]?.integerValue else { return nil }
         let hasMore: Bool =
             rest?["minReplicas"] != nil || change.state.status?["desiredReplicas"]?.integerValue ?? 0 > least
         // Only the autoscaler knows how many replicas between its limits the owner needs.

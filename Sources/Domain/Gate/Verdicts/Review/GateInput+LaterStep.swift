@@ -41,6 +41,22 @@ extension GateInput {
         return nil
     }
 
+    /// Why the running lease that the plan counted on no longer limits the step to the admitted total; nil if it does.
+    package func laterEnd(thanIn plan: PlanStatus) -> String? {
+        for decoded in changes where decoded.workload?.raises == true {
+            let change: TargetChange = decoded.change
+            guard plan.changes.contains(where: { $0.name == change.name && $0.lease != nil && $0.grant == nil })
+            else { continue }
+            if change.through != nil, change.state.lease == nil { return "\(decoded.title) no longer has a lease" }
+            guard change.state.lease?.start == .continued, let cost = plan.cost, let admitted = cost.worstCase,
+                estimate.enforcedTotal > admitted + (cost.overrun ?? .zero) + Money(millionths: 10_000)
+            else { continue }
+            return
+                "until its lease ends, the change of \(decoded.title) can now cost \(estimate.enforcedTotal.text) \(cost.currency), and \(admitted.text) was admitted"
+        }
+        return nil
+    }
+
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
     package var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }

@@ -98,10 +98,10 @@ extension WriteJudge {
         }
     }
 
-    /// Takes the admission from a command that would now cause a loss that its plan does not show. Each write is checked
+    /// Takes the admission from a command that would now cause a loss or a cost that its plan does not show. Each write is checked
     /// too, but a refusal halfway leaves a part of the command applied.
     ///
-    /// - Returns: that loss; nil if the admission holds.
+    /// - Returns: the reason; nil if the admission holds.
     func outdate(_ task: AgentTask, beforeCommand whole: AgentWrite) async throws -> String? {
         guard let plan = task.status.plan, !task.status.hasBegunWrites else { return nil }
         var changes: [TargetChange] = []
@@ -112,7 +112,7 @@ extension WriteJudge {
         let change: ChangeRequest = request(of: task, for: changes, by: whole)
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
-        guard let loss = input.loss(beyond: plan) else { return nil }
+        guard let loss = input.loss(beyond: plan) ?? input.laterEnd(thanIn: plan) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status
@@ -144,6 +144,7 @@ extension WriteJudge {
         let priced: GateInput =
             try request.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
         if let rise = Gate.priceRise(of: priced, since: plan, approvedIn: status.approvals) { return rise }
+        if let end = priced.laterEnd(thanIn: plan) { return end }
         if let loss = try snapshot.evaluate(step: request, of: plan).loss(beyond: plan) { return loss }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }

@@ -55,9 +55,8 @@ struct WriteGate: Sendable {
         {
             return result
         }
-        let names: [String] = prepared.changes.map(\.name)
-        if case .change = write,
-            task.status.plan?.changes.contains(where: { names.contains($0.name) && $0.lease != nil }) == true,
+        if case .change(let change, _, _) = write,
+            task.status.plan?.changes.contains(where: { $0.name == change.name && $0.lease != nil }) == true,
             let kept = prepared.changes.first(where: { $0.state.annotations[InterlockKey.keep] != nil })
         {
             return .refused("a person now keeps \(kept.kind.name) \(kept.target), so the change would have no end")
@@ -100,7 +99,7 @@ struct WriteGate: Sendable {
         }
     }
 
-    /// Judges a step by the pods that run now. A loss needs a new plan, while room for a rollout can come back.
+    /// Judges a step by the pods that run now. A loss or a higher total needs a new plan, while room for a rollout can come back.
     private func newHarm(of changes: [TargetChange], for task: AgentTask, by agent: RequestingAgent?, at now: Timestamp)
         async throws -> WriteResult?
     {
@@ -116,8 +115,8 @@ struct WriteGate: Sendable {
         do throws(NotReady) {
             let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
                 step: request, of: plan)
-            if let loss = input.loss(beyond: plan) {
-                result = .differs(loss)
+            if let cause = input.loss(beyond: plan) ?? input.laterEnd(thanIn: plan) {
+                result = .differs(cause)
             } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
                 result = .held(message)
             }
