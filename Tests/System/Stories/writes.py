@@ -86,7 +86,7 @@ class WriteStory(Team):
         until("the lease has ended", lambda: any(event[1] == "LeaseEnded" for event in self.events()), seconds=120)
         self.refused(lambda: self.annotate(self.agent, server, "lease", None, replicas=1), "without an end")
         self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}, "/scale"), "without an end")
-        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}), "cannot have a lease")
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 1}}), "without an end")
         self.note = "no restart has passed"
 
     def two_leases(self):
