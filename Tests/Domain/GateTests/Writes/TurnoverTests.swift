@@ -210,6 +210,20 @@ struct TurnoverTests {
     }
 
     @Test(
+        "an autoscaler that shrinks a Deployment during its rollout also shrinks the old ReplicaSet",
+        arguments: [(100, 3, false), (4, 3, false), (3, 3, true), (100, 2, true)])
+    func shrunkRollout(pods: Int, needed: Int, passes: Bool) throws {
+        var live = try Live(
+            "Deployment", pods: Array(repeating: "old", count: pods), budget: ["minAvailable": needed.json])
+        let spec: JSONValue = [
+            "minReplicas": 3, "maxReplicas": 100, "scaleTargetRef": ["kind": "Deployment", "name": "web"],
+        ]
+        live.world.neighbors?.append(WriteWorld.object("HorizontalPodAutoscaler", in: "autoscaling/v2", ["spec": spec]))
+        let loss = "can leave 2 ready pods where PodDisruptionBudget web requires 3 at the minimum of its autoscaler"
+        #expect(live.loss(new) == (passes ? "" : loss))
+    }
+
+    @Test(
         "the extra pods of a rollout need room under a GPU limit",
         arguments: [(16, Decision.requireApproval), (24, .requireApproval), (32, .allow)])
     func surge(limit: Int, expected: Decision) throws {

@@ -80,10 +80,12 @@ struct LivePods {
     private func turnover(to spec: JSONValue?, _ size: Int, current revisions: Set<String>) -> PodTurnover {
         let result = PodTurnover(of: pods, to: spec, of: change.kind, replicas: size, current: revisions)
         guard change.kind == .deployment, size != replicas else { return result }
-        // An earlier write or a reloader can be about to begin the rollout, before the size changes.
+        // The rollout can begin before the size changes if an autoscaler chooses that size, or a reloader starts the rollout.
+        let written: Int = change.through == nil ? spec?["replicas"].podCount ?? replicas : replicas
+        let rollsFirst: Bool =
+            (size != written || change.awaitsRestart) && revisions == current.after && change.changesTemplate
         let (rolling, updated): (JSONValue?, Set<String>) =
-            (change.through != nil || change.awaitsRestart) && revisions == current.after && change.changesTemplate
-            ? (spec, revisions) : (change.before, current.before)
+            rollsFirst ? (spec, revisions) : (change.before, current.before)
         let rollout = PodTurnover(of: pods, to: rolling, of: .deployment, replicas: replicas, current: updated)
         guard
             Set(pods.map(\.revision)).count > 1 || rollout.stopped.contains(where: { !updated.contains($0.revision) })
