@@ -49,6 +49,17 @@ struct WriteOutcomeTests {
         }
     }
 
+    @Test("a reading that comes before the webhook's watch does not use up an approval", arguments: [1, 45])
+    func earlyReading(seconds: Int) {
+        let (start, live): (Timestamp, JSONValue) = (Timestamp(seconds: 1_000), ["metadata": ["resourceVersion": "8"]])
+        var (attempt, write) = (WriteAttempt(), RequestedWrite())
+        (attempt.resourceVersion, write.verb) = ("7", .update)
+        let step = WriteMachine.next(
+            WriteMachine.attempted(StepStatus(), attempt, at: start), of: write, live: live, progress: .unchanged,
+            admittedAt: start, now: start + .seconds(seconds))
+        #expect(step.phase == (seconds == 1 ? .waiting : .failed))
+    }
+
     @Test("a write that something else rejects keeps its approval", arguments: [0, 600])
     func rejected(seconds: Int) async throws {
         try await WriteStage.run(policy: Self.asks) { stage in

@@ -70,8 +70,9 @@ enum WriteMachine {
             let isCreated = write.verb == .create && live != nil
             let sighting = WriteAttempt.Sighting(
                 live, progress: isUntraceable || isCreated ? .written : progress, isLate: isLate)
-            return settled(
-                step, of: write.target, as: (step.attempt ?? WriteAttempt()).outcome(of: write.verb, after: sighting))
+            let outcome: AttemptOutcome = (step.attempt ?? WriteAttempt()).outcome(of: write.verb, after: sighting)
+            // The webhook stores the step before it begins to watch the attempt, and may still find out more.
+            return outcome == .unknown && !isLate ? step : settled(step, of: write.target, as: outcome)
         }
         switch progress {
         case .written: return moved(step, to: .done)
