@@ -241,7 +241,7 @@ struct HelmPlanner: Sendable {
             // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
             let removed: JSONValue? =
                 !isServerSide || (isApplied && !wasServerSide)
-                ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live, before: manifest)
+                ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live?.withoutUnownedReplicas, before: manifest)
             let result: JSONValue = try await ManifestPrediction.result(
                 of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
             return prediction(result)
@@ -303,6 +303,13 @@ struct HelmPlanner: Sendable {
 
 extension JSONValue {
     var isKeptByHelm: Bool { self[path: "metadata", "annotations", "helm.sh/resource-policy"] == "keep" }
+
+    /// If no manager had set the replicas, an autoscaler changes them without becoming one. An apply then owns them alone.
+    fileprivate var withoutUnownedReplicas: JSONValue {
+        let managers: [JSONValue] = self[path: "metadata", "managedFields"]?.arrayValue ?? []
+        return managers.contains { $0[path: "fieldsV1", "f:spec", "f:replicas"] != nil }
+            ? self : merging(patch: ["spec": ["replicas": .null]])
+    }
 }
 
 extension Array where Element: Sendable {
