@@ -297,7 +297,7 @@ class ChartStory(ReleaseStory):
     def disabled_autoscaler(self):
         self.enabled_autoscaler(enables=False)
 
-    def budgeted_autoscaler(self):
+    def budgeted_autoscaler(self, options=("--server-side=false",)):
         """The earlier manifest has no replicas, so the rollback leaves one until the autoscaler is back."""
         server, scaler = self.workload("Deployment", "a", 3, 0), self.scaler_of("a", 4, least=3)
         budget = make(
@@ -305,13 +305,17 @@ class ChartStory(ReleaseStory):
         )
         del server["spec"]["replicas"]
         self.save(server, budget, scaler)
-        self.install_under_limit(4, "--server-side=false")
+        self.install_under_limit(4, *options)
         until("the autoscaler has raised it", lambda: self.status(server).get("readyReplicas") == 3)
         server["spec"]["replicas"] = 3
         server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(server, budget, self.hook)
         self.expect_warning("this happens only in a rollback this leaves 1 ready pod")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+
+    def unowned_replicas(self):
+        """The same with a server-side apply, because the autoscaler has not become a manager of the replicas."""
+        self.budgeted_autoscaler(options=())
 
     def hotfix(self):
         """The rollback restores the earlier manifests, and not what a person has changed since."""
@@ -829,6 +833,17 @@ class ChartStory(ReleaseStory):
         self.save(settings, server)
         text = self.helm("upgrade", "web", self.chart)
         require("STATUS: deployed" in text, f"a restart has kept a scale-up waiting: {text}")
+
+    def reloaded_secret(self):
+        server = self.workload("StatefulSet", "db", 1, 0)
+        secret = make("Secret", "password", self.name, stringData={"a": "1"})
+        server["metadata"]["annotations"]["reloader.stakater.com/auto"] = "true"
+        server["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "password"}}]
+        self.save(secret, server)
+        self.install_under_limit(1)
+        self.save(secret | {"stringData": {"a": "2"}}, server, self.hook)
+        self.expect_warning("restart StatefulSet db, which stops its only ready pod")
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
 
     def switched_budget(self):
         """A client-side patch removes the one field of a budget while it adds the other."""

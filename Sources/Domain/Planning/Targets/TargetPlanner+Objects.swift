@@ -55,8 +55,9 @@ extension TargetPlanner {
     {
         var change = write.change(named: name)
         change.state.neighbors = neighbors
-        // The gate denies a protected kind, so do not read anything that it refers to.
-        guard ProtectedKinds.reason(change.kind) == nil else { return [change] }
+        // The gate denies a protected kind, so do not read anything that it refers to. An opened Secret can restart pods.
+        let isOpenedSecret: Bool = change.kind == .secret && source.policies.opens(protected: .secret)
+        guard ProtectedKinds.reason(change.kind) == nil || isOpenedSecret else { return [change] }
         return [try source.described(change, isForApproval: isForApproval)] + (try indirectChanges(of: change))
     }
 

@@ -115,6 +115,35 @@ struct EffectTests {
     }
 
     @Test(
+        "an autoscaler whose maximum falls names the volumes of the pods above it",
+        arguments: [
+            (3, 3, "deletes the volumes data-web-3 and data-web-4"), (3, 5, nil),
+            (2, 2, "deletes the volumes data-web-2, data-web-3 and data-web-4"),
+            (2, 4, "can delete the volumes data-web-2 and data-web-4"),
+        ] as [(Int, Int, String?)])
+    func lowerMaximum(least: Int, most: Int, loss: String?) throws {
+        let world = try World(policies: ["shop": "allow: [{actions: [Scale]}]"])
+        func scaler(_ least: Int, _ most: Int) -> JSONValue {
+            let target: JSONValue = ["apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web"]
+            return World.object(
+                "HorizontalPodAutoscaler", in: "autoscaling/v2",
+                ["spec": ["minReplicas": least.json, "maxReplicas": most.json, "scaleTargetRef": target]])
+        }
+        let live = Self.set(
+            5,
+            [
+                "volumeClaimTemplates": [["metadata": ["name": "data"]]],
+                "persistentVolumeClaimRetentionPolicy": ["whenScaled": "Delete"],
+            ])
+        var request = world.request(ObjectWrite(from: scaler(3, 6), to: scaler(least, most)))
+        let change = request.changes[0]
+        request.changes += ActedTarget.all(of: change, .builtIn).map { $0.change(by: change, live: live) }
+        let assessment = Gate.assess(request, in: world.context)
+        #expect(assessment.plan.changes.flatMap(\.effects).first?.text == loss)
+        #expect(assessment.verdict.decision == (loss == nil ? .allow : .requireApproval))
+    }
+
+    @Test(
         "Reconfigure covers no setting that makes Kubernetes delete Jobs or revisions",
         arguments: [
             ("CronJob", "successfulJobsHistoryLimit", 3, 0), ("CronJob", "failedJobsHistoryLimit", 1, 0),

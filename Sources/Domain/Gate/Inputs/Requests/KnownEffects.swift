@@ -23,4 +23,6 @@ struct FoundEffect: Sendable, Hashable {
     let effect: PlannedEffect
     /// Whether it only ends the target's own work, which its creator may do. Other effects reach beyond the target.
     var isOwnWork: Bool = false
+    /// For an effect on another workload: the beginning of its text, which names that workload.
+    var cause: String = ""
 }

@@ -20,13 +20,18 @@ extension EffectSearch {
         let old = ordinals(before, replicas: isScaled ? change.state.minReplicasBefore : nil)
         let new = isDeletion ? 0..<0 : ordinals(change.after, replicas: isScaled ? change.state.minReplicasAfter : nil)
         let templates: [String] = (before["volumeClaimTemplates"]?.arrayValue ?? []).map(Self.name)
-        let claims: [String] = old.filter { !new.contains($0) }.flatMap { ordinal in
+        // A lower maximum removes the pods above it at once.
+        let running: Int = min(change.state.replicas ?? 0, before["replicas"].podCount ?? 0)
+        let above: [Int] =
+            isScaled
+            ? Array(ordinals(before, replicas: running).dropFirst(ordinals(change.after, replicas: nil).count)) : []
+        let lost: [Int] = Set(old.filter { !new.contains($0) }).union(above).sorted()
+        let claims: [String] = lost.flatMap { ordinal in
             templates.map { "\($0)-\(change.target)-\(ordinal)" }
         }
         guard !claims.isEmpty else { return }
-        add(
-            .dataLost,
-            "\(isScaled ? "can delete" : "deletes") the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))")
+        let verb: String = isScaled && lost != above ? "can delete" : "deletes"
+        add(.dataLost, "\(verb) the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))")
     }
 
     /// A key that is gone breaks the next start of its pods. A new value does not, as far as Interlock can know.
@@ -58,10 +63,20 @@ extension EffectSearch {
     }
 
     static func configMaps(in value: JSONValue?) -> [String] {
-        if let elements = value?.arrayValue { return elements.flatMap { configMaps(in: $0) } }
-        return (value?.objectValue ?? [:]).flatMap { key, member -> [String] in
-            ["configMap", "configMapRef", "configMapKeyRef"].contains(key)
-                ? [member["name"]?.stringValue].compactMap(\.self) : configMaps(in: member)
+        references(to: "configMap", in: value).compactMap { $0["name"]?.stringValue }
+    }
+
+    static func secrets(in value: JSONValue?) -> [String] {
+        references(to: "secret", in: value).compactMap { ($0["secretName"] ?? $0["name"])?.stringValue }
+    }
+
+    /// The volumes, `envFrom` entries and variables that refer to objects of one kind.
+    ///
+    /// - Parameter field: `configMap` or `secret`.
+    static func references(to field: String, in value: JSONValue?) -> [JSONValue] {
+        if let elements = value?.arrayValue { return elements.flatMap { references(to: field, in: $0) } }
+        return (value?.objectValue ?? [:]).flatMap { key, member -> [JSONValue] in
+            [field, field + "Ref", field + "KeyRef"].contains(key) ? [member] : references(to: field, in: member)
         }
     }
 }

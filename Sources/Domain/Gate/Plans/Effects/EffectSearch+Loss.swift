@@ -193,12 +193,9 @@ extension ChangeRequest {
         // One approval covers the whole request, so within it, a change that loses work counts too.
         var earlier: [PodStop] = recent
         for (index, change) in changes.enumerated() {
-            if policies.workloadKinds.mayRunPods(change.kind) {
-                request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
-                guard change.state.status != nil else { continue }
-            } else if change.kind != .configMap {
-                continue
-            }
+            guard change.kind.isReloadable || policies.workloadKinds.mayRunPods(change.kind) else { continue }
+            request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
+            guard change.kind.isReloadable || change.state.status != nil else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
             earlier += own

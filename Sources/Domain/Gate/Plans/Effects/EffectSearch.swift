@@ -34,9 +34,11 @@ struct EffectSearch {
             repair = known.repair
             return
         }
-        guard case .object = decoded.content, change.direct?.verb != .connect,
-            ProtectedKinds.reason(change.kind) == nil
-        else { return }
+        guard case .object = decoded.content, change.direct?.verb != .connect else { return }
+        guard ProtectedKinds.reason(change.kind) == nil else {
+            if change.kind == .secret { searchReloads() }
+            return
+        }
         if change.before != nil { searchExisting() }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
@@ -74,6 +76,8 @@ struct EffectSearch {
     mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
+        // Workloads that share a disruption budget restart at the same time.
+        other.state.otherStops = (change.state.otherStops + restarts).filter { !$0.isAbout(other) }
         (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
         search.searchWorkload()
         unasked = search.unasked
@@ -84,15 +88,17 @@ struct EffectSearch {
                     isRestart: true))
         }
         for effect in search.found.map(\.effect) {
-            add(effect.type, "\(cause), which \(effect.text)", isOutage: effect.isOutage == true)
+            add(effect.type, effect.text, isOutage: effect.isOutage == true, cause: "\(cause), which ")
         }
     }
 
-    mutating func add(_ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false) {
-        var effect = PlannedEffect(type, text)
+    mutating func add(
+        _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = ""
+    ) {
+        var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
         if !found.contains(where: { $0.effect == effect }) {
-            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork))
+            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork, cause: cause))
         }
     }
 

@@ -78,12 +78,7 @@ package enum RollbackNeighbors {
 
     /// The Secrets that the object would read again, or of which it would read other keys.
     package static func secrets(restoredBy reversal: WriteReversal) -> [String] {
-        func references(in value: JSONValue?) -> [JSONValue] {
-            if let elements = value?.arrayValue { return elements.flatMap { references(in: $0) } }
-            return (value?.objectValue ?? [:]).flatMap { key, member -> [JSONValue] in
-                ["secret", "secretRef", "secretKeyRef"].contains(key) ? [member] : references(in: member)
-            }
-        }
+        func references(in value: JSONValue?) -> [JSONValue] { EffectSearch.references(to: "secret", in: value) }
         let current: [JSONValue] = references(in: reversal.before?["spec"])
         return references(in: reversal.after?["spec"]).filter { !current.contains($0) }.compactMap {
             ($0["name"] ?? $0["secretName"])?.stringValue

@@ -114,15 +114,17 @@ extension WriteJudge {
     {
         var whole: AgentWrite = record.standing(
             for: writes, rollback: rollback, titled: title, in: context.cluster)
-        // Each update of a ConfigMap needs the same lists of workloads.
-        let configMaps: [ObjectWrite] = whole.parts.filter { $0.target.kind == .configMap && $0.verb == .update }
+        // Each update of a ConfigMap or a Secret needs the same lists of workloads.
+        let reloadable: [ObjectWrite] = whole.parts.filter {
+            $0.target.kind.isReloadable && $0.verb == .update && $0.before?["spec"] != $0.after?["spec"]
+        }
         let shared: Neighbors? =
-            configMaps.count > 1
-            ? try await changes(of: configMaps[0], named: AgentWrite.name, in: whole).first?.state.neighbors : nil
+            reloadable.count > 1
+            ? try await changes(of: reloadable[0], named: AgentWrite.name, in: whole).first?.state.neighbors : nil
         let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
             [whole] in
             try await changes(
-                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind == .configMap ? shared : nil)
+                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind.isReloadable ? shared : nil)
         }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
             .withPlannedBudgets(found.flatMap(\.self), under: context.cluster.policySetNow)
