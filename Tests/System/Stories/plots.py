@@ -98,6 +98,8 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("returned-gpus", "many-roles", "hook-tag", "returned-size")},
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "later-deadline", "idle-connections")},
     **{name: Plot("write", name) for name in ("leased-autoscaler", "later-end", "left-autoscaler", "two-leases")},
+    **{name: Plot("write", name) for name in ("raised-end", "kept-scale", "reloaded-pair")},
+    **{name: Plot("chart", name) for name in ("unowned-replicas", "reloaded-secret")},
     "renewed-step": Plot("rollback", "renewed-step"),
     **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},
     **{name: Plot("defaults", name) for name in ("later-defaults", "unleased-defaults", "changed-defaults")},

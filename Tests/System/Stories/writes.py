@@ -79,6 +79,52 @@ class WriteStory(Team):
             self.refused(send, "interlock wait")
         self.note = "both writes have waited again"
 
+    def raised_end(self):
+        """The same if a person takes the workload over by raising it."""
+        server = self.leased("server", "1h")
+        send = functools.partial(self.agent.create, self.scaler_of("server", 16))
+        self.admit(make("AgentTask", self.refused(send, "interlock wait"), self.name))
+        self.person.patch(server, {"spec": {"replicas": 2}})
+        self.refused(send, "interlock wait")
+        self.note = "the write has waited again"
+
+    def kept_scale(self):
+        """An approved scale-up was priced with a lease, and a person keeps the workload just before the write."""
+        for name, subresource in ("patched", ""), ("scaled", "/scale"):
+            server = self.leased(name, "1h")
+            send = functools.partial(self.agent.patch, server, {"spec": {"replicas": 12}}, subresource)
+            task = make("AgentTask", self.refused(send, "interlock wait"), self.name)
+            self.admit(task)
+            # From then on, the task reads its target only every 15 seconds.
+            until("it waits for the write", lambda task=task: "waiting until" in self.status(task)["message"])
+            self.annotate(self.person, server, "keep", "true")
+            self.refused(send, "nothing was changed")
+        self.note = "neither write has passed"
+
+    def reloaded_pair(self):
+        """One ConfigMap restarts two workloads that share a budget, and later a third that its approver has not seen."""
+        settings = self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+
+        def serve(name, size, strategy):
+            server = self.workload("Deployment", name, size, gpus=0)
+            server["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "app"
+            server["spec"]["strategy"] = strategy
+            self.admin.create(server)
+            until(f"{name} is ready", lambda: self.status(server).get("readyReplicas") == size)
+
+        for name in "first", "second":
+            serve(name, 2, {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["first", "second"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 3, "selector": selector}))
+        send = functools.partial(self.agent.patch, settings, {"data": {"a": "2"}})
+        self.refused(send, "requires 3")
+        for name in "third", "fourth":
+            serve(name, 1, {"type": "Recreate"})
+            send = functools.partial(self.agent.patch, settings, {"data": {"a": "3"}})
+            self.admit(make("AgentTask", self.refused(send, "interlock wait"), self.name))
+        patiently(send)
+        self.note = "each loss has needed its approval"
+
     def left_autoscaler(self):
         """After a lease, the autoscaler of its workload does not make it a running service."""
         server = self.leased("server", "30s")

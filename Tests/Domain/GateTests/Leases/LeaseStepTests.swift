@@ -97,6 +97,17 @@ struct LeaseStepTests {
         #expect(byAgent.replicas == 0)
     }
 
+    @Test("a takeover names the cost of the new spec, although the old pods still run", arguments: [true, false])
+    func pricedTakeover(isRaised: Bool) {
+        var world = LeaseWorld(.job)
+        (world.lease.hourly, world.live["status"]) = (Money(40), ["ready": 4])
+        world.write(isRaised ? ["parallelism": 6] : LeaseWorld.image("smaller"), as: "kubectl")
+        var reading = LeaseReading(live: world.live)
+        reading.requestedHourly = Money(isRaised ? 60 : 20)
+        let lease = LeaseStep(world.lease, reading, term: nil, at: world.now).lease
+        #expect(lease.isForeign == true && lease.hourly == reading.requestedHourly)
+    }
+
     @Test(
         "pods that a controller brings back are stopped again, which is overdue if it goes on; a person can start them")
     func comeback() {

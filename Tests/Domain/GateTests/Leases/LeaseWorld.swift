@@ -40,9 +40,10 @@ struct LeaseWorld {
 
     mutating func write(_ spec: JSONValue, as manager: String) {
         now = now + .seconds(2)
+        let size: JSONValue = spec["parallelism"] == nil ? ["f:replicas": [:]] : ["f:parallelism": [:]]
         let fields: JSONValue =
             spec["template"] == nil
-            ? ["f:replicas": [:]] : ["f:template": ["f:spec": ["f:containers": ["k:{}": ["f:image": [:]]]]]]
+            ? size : ["f:template": ["f:spec": ["f:containers": ["k:{}": ["f:image": [:]]]]]]
         let entry: JSONValue = ["manager": manager.json, "time": now.json, "fieldsV1": ["f:spec": fields]]
         live = live.merging(patch: ["metadata": ["managedFields": [entry]], "spec": spec])
     }

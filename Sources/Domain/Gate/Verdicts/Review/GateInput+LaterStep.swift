@@ -17,6 +17,9 @@ extension Snapshot {
 
 /// A task can reach a step long after its admission, when other writes have changed the pods that the step counted on.
 extension GateInput {
+    /// A loss or a later end that the admitted plan does not show; nil if there is none.
+    package func harm(beyond plan: PlanStatus) -> String? { loss(beyond: plan) ?? laterEnd(thanIn: plan) }
+
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus) -> String? {
         for decoded in changes {
@@ -26,12 +29,13 @@ extension GateInput {
                     || ($0.kind == decoded.change.kind && $0.target == decoded.change.target
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
-            let known: Set<String> = Set(shown.flatMap(\.degrees))
             let keepsReplicas: Bool = decoded.change.after?["replicas"].podCount ?? 0 > 0
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
                 if found.isOwnWork, effect.isOutage != true || !keepsReplicas { return false }
+                // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
+                let known: Set<String> = Set(shown.filter { $0.text.hasPrefix(found.cause) }.flatMap(\.degrees))
                 // The plans of earlier releases have only the text of an outage.
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !known.isSuperset(of: effect.degrees) && !shown.contains { $0.text == effect.text }
@@ -45,9 +49,17 @@ extension GateInput {
     package func laterEnd(thanIn plan: PlanStatus) -> String? {
         for decoded in changes where decoded.workload?.raises == true {
             let change: TargetChange = decoded.change
-            guard plan.changes.contains(where: { $0.name == change.name && $0.lease != nil && $0.grant == nil })
-            else { continue }
-            if change.through != nil, change.state.lease == nil { return "\(decoded.title) no longer has a lease" }
+            guard let planned = plan.changes.first(where: { $0.name == change.name && $0.lease != nil }) else {
+                continue
+            }
+            // A task's own step fails instead.
+            if change.direct != nil, change.state.annotations[InterlockKey.keep] != nil {
+                return "a person now keeps \(decoded.title), so the change would have no end"
+            }
+            guard planned.grant == nil else { continue }
+            if change.through != nil || change.direct != nil, change.state.lease == nil {
+                return "\(decoded.title) no longer has a lease"
+            }
             guard change.state.lease?.start == .continued, let cost = plan.cost, let admitted = cost.worstCase,
                 estimate.enforcedTotal > admitted + (cost.overrun ?? .zero) + Money(millionths: 10_000)
             else { continue }

@@ -112,7 +112,7 @@ extension WriteJudge {
         let change: ChangeRequest = request(of: task, for: changes, by: whole)
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
-        guard let loss = input.loss(beyond: plan) ?? input.laterEnd(thanIn: plan) else { return nil }
+        guard let loss = input.harm(beyond: plan) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status

@@ -111,7 +111,7 @@ struct WriteJudge: Sendable {
         await context.cluster.workloads.refreshUnwatched()
         if !write.review.isDryRun, let stored = write.write.stored {
             try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
-                of: write.write.target, in: write.namespace, stored: stored)
+                of: write.write.target.kind, named: write.write.target.name, in: write.namespace, stored: stored)
         }
         let verdict: WriteVerdict = try await decide(write, isAudited: isAudited)
         if verdict.passes { try await recordManagers(leftBy: write) }
@@ -187,6 +187,9 @@ struct WriteJudge: Sendable {
             request.changes[0].state.newUID = write.review.object?[path: "metadata", "uid"]?.stringValue
         }
         if !isAudited, let message = try await protection(of: write) { return WriteVerdict(.denied, because: message) }
+        if !write.review.isDryRun {
+            try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeovers(ofWorkloadsScaledIn: request)
+        }
         let earlier = try await openTask(for: write)
         if let earlier, let verdict = try await use(earlier, for: write, changes: request.changes) { return verdict }
         let telemetry = context.cluster.telemetryRules(ofAgent: write.task.spec.agent, in: write.namespace)

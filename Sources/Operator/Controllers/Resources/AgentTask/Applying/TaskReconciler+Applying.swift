@@ -107,6 +107,12 @@ extension TaskReconciler {
         }
         guard step.record(action) else { return }
         if let live, try await sealEarlierValues(of: live, in: &step) { return }
+        // The plan of an autoscaler can count on the lease of its workload.
+        for scaled in step.task.status.plan?.changes ?? []
+        where scaled.lease != nil && scaled.name.hasPrefix(step.change.name + "/") {
+            try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
+                of: scaled.kind, named: scaled.target, in: step.task.key.namespace)
+        }
         let title = step.admitted.title
         let result = try await gate.perform(
             .change(step.change, step.admitted, live: live), for: step.task, at: step.now)

@@ -88,10 +88,11 @@ extension TaskReconciler {
                 (status.approverTerms, request) = (terms, changed)
                 if terms.grant != nil { targets = [] }
             }
-            for change in task.spec.changes where !change.target.kind.isOwn {
-                try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
-                    of: change.target, in: task.metadata.namespace)
+            let leases = WorkloadLeaseReconciler(pipeline: pipeline)
+            for target in task.spec.changes.map(\.target) where !target.kind.isOwn {
+                try await leases.recordTakeover(of: target.kind, named: target.name, in: task.metadata.namespace)
             }
+            try await leases.recordTakeovers(ofWorkloadsScaledIn: request)
             // The changes of a lease are not written, and a sandbox comes first.
             let writesTargets = !task.spec.leasesPools && task.spec.sandbox == nil && !task.spec.isAppliedByRequester
             let writesAtOnce = writesTargets && targets.first.map { $0.kind.isOwn && $0.operation == .apply } == true

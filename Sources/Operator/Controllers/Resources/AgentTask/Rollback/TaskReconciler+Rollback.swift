@@ -88,7 +88,8 @@ extension TaskReconciler {
         guard task.status.plan?.changes.first(where: { $0.name == target.change })?.lease != nil,
             let start = task.status.admission?.at
         else { return nil }
-        try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(of: target.target, in: task.key.namespace)
+        try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
+            of: target.kind, named: target.name, in: task.key.namespace)
         let lease: WorkloadLease? = context.cluster.workloadLeases.last {
             $0.namespace == task.key.namespace && $0.kind == target.kind && $0.name == target.name
         }

@@ -115,7 +115,7 @@ struct WriteGate: Sendable {
         do throws(NotReady) {
             let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
                 step: request, of: plan)
-            if let cause = input.loss(beyond: plan) ?? input.laterEnd(thanIn: plan) {
+            if let cause = input.harm(beyond: plan) {
                 result = .differs(cause)
             } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
                 result = .held(message)
