@@ -36,11 +36,19 @@ struct NamespaceWorkloads: Sendable {
         if id.kind == .pod, let owner = pods[id.name]?.owner { return owner }
         if let object = objects[id] { return object.owner }
         // Each kind has its own watch. Pods that arrive before their ReplicaSet must not count beside their Deployment.
-        guard id.kind == TargetKind(group: "apps", name: "ReplicaSet"), let hyphen = id.name.lastIndex(of: "-") else {
-            return nil
-        }
-        let deployment = WorkloadID(.deployment, String(id.name[..<hyphen]))
-        return objects[deployment] == nil ? nil : deployment
+        return Self.deployment(named: id).flatMap { objects[$0] == nil ? nil : $0 }
+    }
+
+    /// The ReplicaSet that has the pods of a Deployment, if they have arrived before both objects.
+    func standIn(for id: WorkloadID) -> WorkloadID? {
+        guard id.kind == .deployment, objects[id] == nil, !owners.contains(id) else { return nil }
+        return owners.filter { objects[$0] == nil && Self.deployment(named: $0) == id }.min()
+    }
+
+    /// The Deployment after which a ReplicaSet is named.
+    private static func deployment(named set: WorkloadID) -> WorkloadID? {
+        guard set.kind == TargetKind(group: "apps", name: "ReplicaSet") else { return nil }
+        return set.name.lastIndex(of: "-").map { WorkloadID(.deployment, String(set.name[..<$0])) }
     }
 
     /// The objects and unfinished pods that an object owns directly and that may cost, sorted.

@@ -35,7 +35,10 @@ struct WorkloadSurvey: Sendable {
         let targets: [WorkloadID?] = zip(groups, counted).map { places, counted in
             let change = request.changes[places[0]]
             if request.defers(change) { return nil }
-            return change.operation == .run ? counted?.id : WorkloadID(change.kind, change.target)
+            if change.operation == .run { return counted?.id }
+            let id = WorkloadID(change.kind, change.target)
+            let objects: NamespaceWorkloads? = context.commitments.existing[request.namespace]?.workloads
+            return (change.before == nil ? nil : objects?.standIn(for: id)) ?? id
         }
         let trees = context.allOwnerTrees
         let present = add(listed, besides: targets, for: request, of: trees, context)

@@ -106,9 +106,13 @@ extension GateInput {
         let owners: Set<WorkloadID?> = Set([id] + (tree.branches[id]?.children ?? []))
         // A status no longer has the pods that stop slowly, so those come on top of its peak.
         let includesStopping: Bool = !rollout.hasSlowPods || rollout != tree.rollouts[id]
-        return context.commitments.existing[tree.namespace]?.workloads.pods.values.count {
-            $0.until == nil && owners.contains($0.owner) && (includesStopping || $0.stopsWithin == nil)
-        } ?? 0
+        guard let objects = context.commitments.existing[tree.namespace]?.workloads else { return 0 }
+        let pods: [PodRecord] = objects.pods.values.filter { $0.until == nil && owners.contains($0.owner) }
+        // If a policy names ReplicaSets, the total also has the pods that they have yet to create.
+        let coming: [Int] = (tree.branches[id]?.children ?? []).map { set in
+            max(0, (tree.branches[set]?.shape?.replicas?.most ?? 0) - pods.count { $0.owner == set })
+        }
+        return coming.reduce(pods.count { includesStopping || $0.stopsWithin == nil }, +)
     }
 
     private func otherRollouts(in tree: OwnerTree) -> [WorkloadID: RolloutProgress] {
