@@ -890,6 +890,26 @@ class ChartStory(ReleaseStory):
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
         until("the volume is released", lambda: self.status(make("PersistentVolume", self.name))["phase"] == "Released")
 
+    def scaled_volumes(self):
+        """The same for the volumes of the pods that a wider autoscaler adds."""
+        server, scaler = self.workload("StatefulSet", "db", 1, 0), self.scaler_of("db", 1)
+        scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        server["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": spec}]
+        server["spec"]["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": "Delete"}
+        del server["spec"]["replicas"]
+        volume = spec | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/data"}}
+        volume["claimRef"] = {"namespace": self.name, "name": "data-db-0"}
+        del volume["resources"]
+        self.admin.create(make("PersistentVolume", self.name, spec=volume))
+        self.save(server, scaler)
+        self.install_under_limit(1)
+        scaler["spec"].update(minReplicas=2, maxReplicas=2)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, scaler, self.web, self.hook)
+        self.expect_warning("deletes the volumes that it adds with HorizontalPodAutoscaler db")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+
     def hanging_hook(self):
         """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""
         hook = self.workload("Job", "warm", size=1, gpus=2)

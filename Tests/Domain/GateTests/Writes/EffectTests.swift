@@ -117,11 +117,12 @@ struct EffectTests {
     @Test(
         "an autoscaler whose maximum falls names the volumes of the pods above it",
         arguments: [
-            (3, 3, "deletes the volumes data-web-3 and data-web-4"), (3, 5, nil),
-            (2, 2, "deletes the volumes data-web-2, data-web-3 and data-web-4"),
-            (2, 4, "can delete the volumes data-web-2 and data-web-4"),
-        ] as [(Int, Int, String?)])
-    func lowerMaximum(least: Int, most: Int, loss: String?) throws {
+            (5, 3...3, "deletes the volumes data-web-3 and data-web-4"), (6, 3...5, nil),
+            (5, 2...2, "deletes the volumes data-web-2, data-web-3 and data-web-4"),
+            (5, 2...4, "can delete the volumes data-web-2 and data-web-4"),
+            (6, 3...4, "can delete the volumes data-web-4 and data-web-5"),
+        ] as [(Int, ClosedRange<Int>, String?)])
+    func lowerMaximum(earlier: Int, range: ClosedRange<Int>, loss: String?) throws {
         let world = try World(policies: ["shop": "allow: [{actions: [Scale]}]"])
         func scaler(_ least: Int, _ most: Int) -> JSONValue {
             let target: JSONValue = ["apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web"]
@@ -135,7 +136,8 @@ struct EffectTests {
                 "volumeClaimTemplates": [["metadata": ["name": "data"]]],
                 "persistentVolumeClaimRetentionPolicy": ["whenScaled": "Delete"],
             ])
-        var request = world.request(ObjectWrite(from: scaler(3, 6), to: scaler(least, most)))
+        var request = world.request(
+            ObjectWrite(from: scaler(3, earlier), to: scaler(range.lowerBound, range.upperBound)))
         let change = request.changes[0]
         request.changes += ActedTarget.all(of: change, .builtIn).map { $0.change(by: change, live: live) }
         let assessment = Gate.assess(request, in: world.context)

@@ -21,16 +21,17 @@ extension EffectSearch {
         let new = isDeletion ? 0..<0 : ordinals(change.after, replicas: isScaled ? change.state.minReplicasAfter : nil)
         let templates: [String] = (before["volumeClaimTemplates"]?.arrayValue ?? []).map(Self.name)
         // A lower maximum removes the pods above it at once.
-        let running: Int = min(change.state.replicas ?? 0, before["replicas"].podCount ?? 0)
-        let above: [Int] =
-            isScaled
-            ? Array(ordinals(before, replicas: running).dropFirst(ordinals(change.after, replicas: nil).count)) : []
-        let lost: [Int] = Set(old.filter { !new.contains($0) }).union(above).sorted()
+        let most: Int = ordinals(change.after, replicas: nil).count
+        let above: [Int] = isScaled ? Array(ordinals(before, replicas: nil).dropFirst(most)) : []
+        let certain: [Int] = Array(above.prefix(max(0, (change.state.replicas ?? 0) - most)))
+        var lost: [Int] = old.filter { !new.contains($0) } + certain
+        // An approval stays valid while the autoscaler adds pods, so it must name their volumes too.
+        if !lost.isEmpty { lost = Set(lost).union(above).sorted() }
         let claims: [String] = lost.flatMap { ordinal in
             templates.map { "\($0)-\(change.target)-\(ordinal)" }
         }
         guard !claims.isEmpty else { return }
-        let verb: String = isScaled && lost != above ? "can delete" : "deletes"
+        let verb: String = isScaled && lost != certain ? "can delete" : "deletes"
         add(.dataLost, "\(verb) the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))")
     }
 

@@ -166,6 +166,12 @@ extension PolicySet {
         var undoing: TargetChange = change
         (undoing.before, undoing.after, undoing.direct) = (change.after, change.before, nil)
         if change.before == nil { undoing.operation = .delete }
+        if change.through != nil {
+            undoing.state.minReplicasBefore = change.state.minReplicasAfter
+            undoing.state.minReplicasAfter = change.state.minReplicasBefore
+            // By then, the autoscaler can have reached its new maximum.
+            undoing.state.replicas = change.after?["replicas"].podCount
+        }
         return deletesVolume(undoing)
     }
 

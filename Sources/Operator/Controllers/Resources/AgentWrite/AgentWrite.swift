@@ -40,8 +40,11 @@ struct AgentWrite: Sendable {
     }
 
     /// This write as the request for the writes that it announces.
+    ///
+    /// - Parameter addingVolumes: the places of the autoscalers among `writes` whose rollback deletes volumes.
     func standing(
-        for writes: [ObjectWrite], rollback: [ObjectWrite], titled title: String, in cluster: ClusterCache
+        for writes: [ObjectWrite], rollback: [ObjectWrite], addingVolumes: [Int] = [], titled title: String,
+        in cluster: ClusterCache
     ) -> AgentWrite {
         var whole = self
         whole.parts = writes + rollback
@@ -49,7 +52,8 @@ struct AgentWrite: Sendable {
         for (index, write) in writes.enumerated()
         where title.hasSuffix(HelmRollback.objectiveSuffix) && write.after?.isHelmHook != true
             && write.after?.isKeptByHelm != true
-            && cluster.policySetNow.undoingDeletesVolume(write.change(named: Self.name))
+            && (addingVolumes.contains(index)
+                || cluster.policySetNow.undoingDeletesVolume(write.change(named: Self.name)))
         {
             whole.task.spec.writes[index].name = "\(HelmRollback.volumePrefix)\(index + 1)"
         }

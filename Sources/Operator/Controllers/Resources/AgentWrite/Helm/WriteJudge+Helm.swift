@@ -108,12 +108,13 @@ extension WriteJudge {
     }
 
     func request(
-        for writes: [ObjectWrite], rollback: [ObjectWrite] = [], titled title: String, sentWith record: AgentWrite
+        for writes: [ObjectWrite], rollback: [ObjectWrite] = [], addingVolumes: [Int] = [], titled title: String,
+        sentWith record: AgentWrite
     )
         async throws -> AgentWrite
     {
         var whole: AgentWrite = record.standing(
-            for: writes, rollback: rollback, titled: title, in: context.cluster)
+            for: writes, rollback: rollback, addingVolumes: addingVolumes, titled: title, in: context.cluster)
         // Each update of a ConfigMap or a Secret needs the same lists of workloads.
         let reloadable: [ObjectWrite] = whole.parts.filter {
             $0.target.kind.isReloadable && $0.verb == .update && $0.before?["spec"] != $0.after?["spec"]
@@ -125,6 +126,15 @@ extension WriteJudge {
             [whole] in
             try await changes(
                 of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind.isReloadable ? shared : nil)
+        }
+        // Only the workload of an autoscaler tells whether it has volumes, and the names of the writes depend on that.
+        let scalers: [Int] = writes.indices.filter {
+            writes[$0].verb == .update
+                && found[$0].dropFirst().contains(where: context.cluster.policySetNow.undoingDeletesVolume)
+        }
+        if addingVolumes.isEmpty, !scalers.isEmpty {
+            return try await request(
+                for: writes, rollback: rollback, addingVolumes: scalers, titled: title, sentWith: record)
         }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
             .withPlannedBudgets(found.flatMap(\.self), under: context.cluster.policySetNow)

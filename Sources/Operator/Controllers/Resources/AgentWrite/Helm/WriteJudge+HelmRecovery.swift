@@ -60,7 +60,7 @@ extension WriteJudge {
             })
         else { return nil }
         let policies: PolicySet = context.cluster.policySetNow
-        let deletesVolume: Bool = policies.deletesVolume(change)
+        let deletesVolume: Bool = changes.contains { $0.stepName == change.name && policies.deletesVolume($0) }
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
