@@ -1,8 +1,9 @@
 """A task changes a Deployment and then fails, so Interlock rolls it back beside a grant or a lease."""
 
+import json
 import time
 
-from api import make, require, timestamp, until
+from api import make, require, run, timestamp, until
 from grants import GrantStory
 from team import patiently
 
@@ -307,6 +308,21 @@ class RollbackStory(GrantStory):
         patiently(lambda: self.agent.patch(server, {"metadata": {"annotations": {"interlock.dev/lease": "8h"}}}))
         self.load(task)
         self.expect_new_plan(task)
+
+    def overtaken_step(self):
+        """A step was priced with a running lease, and a sync tool adopts the workload just before that step."""
+        server = self.named("Deployment", "server")
+        server["metadata"]["annotations"]["interlock.dev/lease"] = "1h"
+        self.passes(server)
+        until("its pod runs", self.pods)
+        task = self.gated("grow", self.resizing("server", 4))
+        tracking = f"app:apps/Deployment:{self.name}/server"
+        server["metadata"]["annotations"] = {"argocd.argoproj.io/tracking-id": tracking}
+        run("kubectl", "apply", "--field-manager=argocd-controller", "-f", "-", text=json.dumps(server))
+        self.load(task)
+        until("it has gone on", lambda: self.status(task)["phase"] != "Applying", every=1)
+        require(self.admin.get(server)["spec"]["replicas"] == 1, "the step has run without an end")
+        self.note = "the step has not run"
 
     def later_autoscaler(self):
         self.later_step("HorizontalPodAutoscaler")

@@ -99,6 +99,22 @@ class WriteStory(Team):
             until("it waits for the write", lambda task=task: "waiting until" in self.status(task)["message"])
             self.annotate(self.person, server, "keep", "true")
             self.refused(send, "nothing was changed")
+        patiently(lambda: self.agent.patch(server, {"metadata": {"labels": {"version": "2"}}}))
+        self.note = "neither write has passed"
+
+    def kept_range(self):
+        """The same for an autoscaler that has a lease of its own."""
+        for name in "workload", "autoscaler":
+            server = self.person.create(self.workload("Deployment", name, size=1))
+            scaler = self.person.create(self.scaler_of(name, 1))
+            self.annotate(self.agent, scaler, "lease", "1h", maxReplicas=2)
+            send = functools.partial(self.agent.patch, scaler, {"spec": {"maxReplicas": 12}})
+            task = make("AgentTask", self.refused(send, "interlock wait"), self.name)
+            self.admit(task)
+            until("it waits for the write", lambda task=task: "waiting until" in self.status(task)["message"])
+            self.annotate(self.person, server if name == "workload" else scaler, "keep", "true")
+            self.refused(send, "nothing was changed")
+            self.person.delete(scaler)
         self.note = "neither write has passed"
 
     def reloaded_pair(self):

@@ -52,6 +52,14 @@ extension PlannedLease {
         // Otherwise the agent could give the workload volumes that hold its end.
         if running?.ending.isCreated == true, change.isStoppable { _ = try WorkloadEnding.stopping(change) }
         do throws(WorkloadEnding.Refusal) {
+            // The annotation of an earlier lease must not deny a change that adds nothing.
+            if !isAskedAnew, !request.addsGPUs(with: change, kinds),
+                request.changes.contains(where: {
+                    $0.stepName == change.name && $0.state.annotations[InterlockKey.keep] != nil
+                })
+            {
+                return nil
+            }
             if change.state.annotations[InterlockKey.keep] != nil {
                 throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")
             }

@@ -47,14 +47,18 @@ extension GateInput {
 
     /// Why the running lease that the plan counted on no longer limits the step to the admitted total; nil if it does.
     package func laterEnd(thanIn plan: PlanStatus) -> String? {
-        for decoded in changes where decoded.workload?.raises == true {
+        for decoded in changes {
             let change: TargetChange = decoded.change
-            guard let planned = plan.changes.first(where: { $0.name == change.name && $0.lease != nil }) else {
-                continue
-            }
+            // The lease of an autoscaler limits the pods of its workload.
+            let parts: [DecodedChange] = changes.filter { [$0.change.name, $0.change.stepName].contains(change.name) }
+            guard let planned = plan.changes.first(where: { $0.name == change.name && $0.lease != nil }),
+                parts.contains(where: { $0.workload?.raises == true })
+            else { continue }
             // A task's own step fails instead.
-            if change.direct != nil, change.state.annotations[InterlockKey.keep] != nil {
-                return "a person now keeps \(decoded.title), so the change would have no end"
+            if change.direct != nil,
+                let kept = parts.first(where: { $0.change.state.annotations[InterlockKey.keep] != nil })
+            {
+                return "a person now keeps \(kept.title), so the change would have no end"
             }
             guard planned.grant == nil else { continue }
             if change.through != nil || change.direct != nil, change.state.lease == nil {

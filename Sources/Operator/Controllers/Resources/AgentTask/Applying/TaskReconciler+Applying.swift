@@ -107,11 +107,11 @@ extension TaskReconciler {
         }
         guard step.record(action) else { return }
         if let live, try await sealEarlierValues(of: live, in: &step) { return }
-        // The plan of an autoscaler can count on the lease of its workload.
-        for scaled in step.task.status.plan?.changes ?? []
-        where scaled.lease != nil && scaled.name.hasPrefix(step.change.name + "/") {
+        // The plan can count on a running lease of the target, or of the workload that it scales.
+        for leased in step.task.status.plan?.changes ?? []
+        where leased.lease != nil && leased.name.prefix(while: { $0 != "/" }) == step.change.name {
             try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
-                of: scaled.kind, named: scaled.target, in: step.task.key.namespace)
+                of: leased.kind, named: leased.target, in: step.task.key.namespace)
         }
         let title = step.admitted.title
         let result = try await gate.perform(
