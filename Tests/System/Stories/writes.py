@@ -118,7 +118,7 @@ class WriteStory(Team):
         self.note = "neither write has passed"
 
     def reloaded_pair(self):
-        """One ConfigMap restarts two workloads that share a budget, and later a third that its approver has not seen."""
+        """One ConfigMap restarts two workloads that share a budget, and later one that its approver has not seen."""
         settings = self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
 
         def serve(name, size, strategy):

@@ -52,21 +52,13 @@ extension PlannedLease {
         // Otherwise the agent could give the workload volumes that hold its end.
         if running?.ending.isCreated == true, change.isStoppable { _ = try WorkloadEnding.stopping(change) }
         do throws(WorkloadEnding.Refusal) {
-            // The annotation of an earlier lease must not deny a change that adds nothing.
-            if !isAskedAnew, !request.addsGPUs(with: change, kinds),
-                request.changes.contains(where: {
-                    $0.stepName == change.name && $0.state.annotations[InterlockKey.keep] != nil
-                })
-            {
-                return nil
-            }
-            if change.state.annotations[InterlockKey.keep] != nil {
-                throw WorkloadEnding.Refusal(message: "a person keeps it with the annotation \(InterlockKey.keep)")
-            }
-            if request.changes.contains(where: {
+            if let kept = request.changes.first(where: {
                 $0.stepName == change.name && $0.state.annotations[InterlockKey.keep] != nil
             }) {
-                throw WorkloadEnding.Refusal(message: "its workload has the annotation \(InterlockKey.keep)")
+                // The annotation of an earlier lease must not deny a change that adds nothing.
+                guard isAskedAnew || request.addsGPUs(with: change, kinds) else { return nil }
+                let cause: String = kept.through == nil ? "a person keeps it with" : "its workload has"
+                throw WorkloadEnding.Refusal(message: "\(cause) the annotation \(InterlockKey.keep)")
             }
             // A running lease that stops the whole workload takes back any change of it.
             let added: WorkloadEnding? = running?.ending.isCreated == true ? running?.ending : try .of(change, kinds)

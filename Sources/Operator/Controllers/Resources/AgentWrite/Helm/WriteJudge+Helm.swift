@@ -116,9 +116,7 @@ extension WriteJudge {
         var whole: AgentWrite = record.standing(
             for: writes, rollback: rollback, addingVolumes: addingVolumes, titled: title, in: context.cluster)
         // Each update of a ConfigMap or a Secret needs the same lists of workloads.
-        let reloadable: [ObjectWrite] = whole.parts.filter {
-            $0.target.kind.isReloadable && $0.verb == .update && $0.before?["spec"] != $0.after?["spec"]
-        }
+        let reloadable: [ObjectWrite] = whole.parts.filter { $0.target.kind.isReloadable && $0.verb == .update }
         let shared: Neighbors? =
             reloadable.count > 1
             ? try await changes(of: reloadable[0], named: AgentWrite.name, in: whole).first?.state.neighbors : nil
