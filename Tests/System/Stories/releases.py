@@ -890,7 +890,7 @@ class ChartStory(ReleaseStory):
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
         until("the volume is released", lambda: self.status(make("PersistentVolume", self.name))["phase"] == "Released")
 
-    def scaled_volumes(self):
+    def scaled_volumes(self, is_new=False):
         """The same for the volumes of the pods that a wider autoscaler adds."""
         server, scaler = self.workload("StatefulSet", "db", 1, 0), self.scaler_of("db", 1)
         scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"
@@ -902,13 +902,20 @@ class ChartStory(ReleaseStory):
         volume["claimRef"] = {"namespace": self.name, "name": "data-db-0"}
         del volume["resources"]
         self.admin.create(make("PersistentVolume", self.name, spec=volume))
-        self.save(server, scaler)
+        if is_new:
+            self.save(server | {"spec": server["spec"] | {"replicas": 1}})
+        else:
+            self.save(server, scaler)
         self.install_under_limit(1)
         scaler["spec"].update(minReplicas=2, maxReplicas=2)
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(server, scaler, self.web, self.hook)
         self.expect_warning("deletes the volumes that it adds with HorizontalPodAutoscaler db")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+
+    def autoscaled_volumes(self):
+        """The rollback deletes a new autoscaler, and resets the replicas."""
+        self.scaled_volumes(is_new=True)
 
     def hanging_hook(self):
         """The hook of the upgrade still has the GPUs, so the rollback must be refused before it begins."""

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 
 /// How the request for a Helm command says that it includes the rollback after a failure.
 package enum HelmRollback {
@@ -26,7 +27,30 @@ extension PlannedChange {
     package var isOnlyInRollback: Bool { HelmRollback.includes(verb, named: name) }
 }
 
+extension PlanStatus {
+    /// The step of an autoscaler that has added all the pods which a scale-down removes, if the plan says that a rollback deletes
+    /// their volumes.
+    package func scaler(addingVolumesRemovedBy scale: TargetChange) -> String? {
+        guard let old = scale.before?["replicas"].podCount, let new = scale.after?["replicas"].podCount else {
+            return nil
+        }
+        let scaling: PlannedChange? = changes.first { planned in
+            let range: FieldDifference? = planned.differences.first { $0.path == "/spec/replicas" }
+            return planned.name.hasPrefix(HelmRollback.volumePrefix) && planned.name.contains("/")
+                && planned.kind == scale.kind && planned.target == scale.target
+                && range?.from.podCount ?? .max <= new && old <= range?.to.podCount ?? 0
+        }
+        return scaling.map { String($0.name.prefix { $0 != "/" }) }
+    }
+}
+
 extension TargetChange {
+    /// Whether a direct write changes nothing but the replicas.
+    package var isOnlyScale: Bool {
+        direct?.otherFields.isEmpty == true
+            && before?.merging(patch: ["replicas": after?["replicas"] ?? .null]) == after
+    }
+
     var isOnlyInRollback: Bool { HelmRollback.includes(direct?.verb, named: name) }
 }
 

@@ -127,7 +127,7 @@ extension WriteJudge {
         }
         // Only the workload of an autoscaler tells whether it has volumes, and the names of the writes depend on that.
         let scalers: [Int] = writes.indices.filter {
-            writes[$0].verb == .update
+            writes[$0].verb != .delete
                 && found[$0].dropFirst().contains(where: context.cluster.policySetNow.undoingDeletesVolume)
         }
         if addingVolumes.isEmpty, !scalers.isEmpty {

@@ -62,17 +62,21 @@ extension WriteJudge {
         let policies: PolicySet = context.cluster.policySetNow
         let deletesVolume: Bool = changes.contains { $0.stepName == change.name && policies.deletesVolume($0) }
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
+            // A rollback that deletes an autoscaler also resets the replicas of its workload.
+            let scaler: RequestedWrite? =
+                deletesVolume && objectives.contains(task.spec.objective) ? task.scaler(undoneBy: change) : nil
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase) || task.status.hasFailedHalfway,
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.write(to: target) ?? task.hook(deletedBy: part),
+                let requested = task.write(to: target) ?? task.hook(deletedBy: part) ?? scaler,
                 let admitted = task.admitted(requested),
                 let step = task.status.steps.first(where: { $0.name == requested.name }),
                 let start = step.startedAt ?? task.status.admission?.at,
                 now - start < WriteMachine.timeout.duration
             else { return false }
-            if deletesVolume {
+            if scaler != nil, change.isOnlyScale { return true }
+            if deletesVolume, scaler == nil {
                 return objectives.contains(task.spec.objective) && requested.name.hasPrefix(HelmRollback.volumePrefix)
                     && step.attempts > 0 && part.reverses(requested, admitted: admitted)
             }
@@ -81,7 +85,7 @@ extension WriteJudge {
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
             guard objectives.contains(task.spec.objective) else { return false }
             let ignoresScale: Bool =
-                change.mostReplicas != nil
+                change.mostReplicas != nil || scaler != nil
                 || !policies.harmsAddedReplicas(change, beyond: [admitted.startingReplicas, requested.replicas])
             let restoration: String? =
                 task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
@@ -115,6 +119,12 @@ extension WriteJudge {
 extension AgentTask {
     fileprivate func write(to target: ChangeTarget) -> RequestedWrite? {
         spec.writes.first { $0.target.isSameObject(as: target) }
+    }
+
+    fileprivate func scaler(undoneBy scale: TargetChange) -> RequestedWrite? {
+        let name: String? = status.plan?.scaler(addingVolumesRemovedBy: scale)
+        return status.steps.contains { $0.name == name && $0.attempts > 0 }
+            ? spec.writes.first { $0.name == name } : nil
     }
 
     fileprivate func hook(deletedBy deletion: ObjectWrite) -> RequestedWrite? {
