@@ -564,9 +564,6 @@ class GrantStory(EndStory):
         require(all("20.64 USD per hour" in note for note in notes), f"the notices say: {notes}")
         self.note = "the notices had the new cost"
 
-    def takeovers(self):
-        return [message for _, reason, message in self.events() if reason == "LeaseTakenOver"]
-
     def cpu_task(self):
         self.admin.create(make("Secret", "data", self.name))
         self.begin(gpus=1, secrets=["data"])

@@ -282,6 +282,12 @@ class RollbackStory(GrantStory):
 
     def kept_lease(self):
         """A step's autoscaler was priced with the lease of its workload, which a person then keeps."""
+        # With an hourly ceiling, the policy would let the kept workload grow like any other service.
+        allow = self.onboarding[-1]["spec"]["allow"]
+        for entry in allow:
+            entry.get("upTo", {}).pop("hourly", None)
+        policy = self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"allow": allow}})
+        until("the policy is in force", lambda: self.status(policy).get("observedGeneration") == 2)
         server = self.named("Deployment", "server")
         server["metadata"]["annotations"]["interlock.dev/lease"] = "1h"
         self.write(lambda: self.agent.create(server))

@@ -139,6 +139,9 @@ class Team:
             (item["eventTime"] or item["lastTimestamp"], item["reason"], item.get("message", "")) for item in found
         )
 
+    def takeovers(self):
+        return [message for _, reason, message in self.events() if reason == "LeaseTakenOver"]
+
     def describe_pods(self):
         def describe(pod):
             metadata, status = pod["metadata"], pod["status"]

@@ -104,7 +104,7 @@ class WriteStory(Team):
 
     def kept_range(self):
         """The same for an autoscaler that has a lease of its own."""
-        for name in "workload", "autoscaler":
+        for count, name in enumerate(("workload", "autoscaler")):
             server = self.person.create(self.workload("Deployment", name, size=1))
             scaler = self.person.create(self.scaler_of(name, 1))
             self.annotate(self.agent, scaler, "lease", "1h", maxReplicas=2)
@@ -114,8 +114,20 @@ class WriteStory(Team):
             until("it waits for the write", lambda task=task: "waiting until" in self.status(task)["message"])
             self.annotate(self.person, server if name == "workload" else scaler, "keep", "true")
             self.refused(send, "nothing was changed")
+            notice = until("it is reported", lambda count=count: self.takeovers()[count:])[0]
+            require("13.76 USD per hour" in notice, f"the notice is not about two pods: {notice}")
             self.person.delete(scaler)
         self.note = "neither write has passed"
+
+    def kept_creation(self):
+        """What a person has taken over is no longer the agent's to delete."""
+        kept, raised, own = (self.leased(name, "1h") for name in ("kept", "raised", "own"))
+        self.annotate(self.person, kept, "keep", "true")
+        self.person.patch(raised, {"spec": {"replicas": 2}})
+        for server in kept, raised:
+            self.refused(functools.partial(self.agent.delete, server), "interlock wait")
+        patiently(lambda: self.agent.delete(own))
+        self.note = "only the agent's own workload was deleted"
 
     def reloaded_pair(self):
         """One ConfigMap restarts two workloads that share a budget, and later one that its approver has not seen."""

@@ -68,9 +68,16 @@ struct OwnChanges {
             || context.commitments.leases.contains { $0.hasTarget(of: change, in: request.namespace) }
     }
 
-    /// Whether the requester created the target.
+    /// Whether the requester created the target, and nobody has taken it over.
     var isCreation: Bool {
-        steps(of: .revert).contains { step in
+        let isTakenOver: Bool = context.commitments.leases.contains {
+            $0.isForeign == true && $0.from != nil && $0.uid != nil && $0.uid == change.targetUID
+        }
+        guard !isTakenOver, (change.state.annotationsBefore ?? change.state.annotations)[InterlockKey.keep] == nil
+        else {
+            return false
+        }
+        return steps(of: .revert).contains { step in
             let isPlanned =
                 step.name == plannedName
                 && step.at.map { $0 <= change.state.createdAt ?? Timestamp(seconds: 0) } == true

@@ -223,8 +223,10 @@ package struct LeaseStep: Sendable {
             let estimate: Money? = reading.requestedHourly ?? reading.costs?.estimates[lease.id]
             lease.hourly = [measured, estimate].compactMap(\.self).max()
         }
-        // The old pods of a rollout are about to go.
-        if takeover == .rewritten, let requested = reading.requestedHourly { lease.hourly = requested }
+        // The old pods of a rollout are about to go, and an autoscaler can reach its maximum at any time.
+        if takeover == .rewritten || lease.kind == .horizontalPodAutoscaler, let requested = reading.requestedHourly {
+            lease.hourly = requested
+        }
         lease.currency = lease.currency ?? reading.costs?.currency
     }
 

@@ -58,7 +58,8 @@ extension PlannedLease {
                 // The annotation of an earlier lease must not deny a change that adds nothing.
                 guard isAskedAnew || request.addsGPUs(with: change, kinds) else { return nil }
                 let cause: String = kept.through == nil ? "a person keeps it with" : "its workload has"
-                throw WorkloadEnding.Refusal(message: "\(cause) the annotation \(InterlockKey.keep)")
+                let advice: String = isAskedAnew ? "" : "; remove the annotation \(InterlockKey.lease)"
+                throw WorkloadEnding.Refusal(message: "\(cause) the annotation \(InterlockKey.keep)\(advice)")
             }
             // A running lease that stops the whole workload takes back any change of it.
             let added: WorkloadEnding? = running?.ending.isCreated == true ? running?.ending : try .of(change, kinds)

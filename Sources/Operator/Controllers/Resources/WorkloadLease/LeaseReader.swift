@@ -48,20 +48,20 @@ actor LeaseReader {
         }
     }
 
-    /// People set the annotation on the workload, also if only its autoscaler has a lease.
-    nonisolated func isWorkloadKept(of scaler: JSONValue, _ lease: WorkloadLease) async throws -> Bool {
+    /// Nil unless the lease is that of an autoscaler. People keep the workload, also if only its autoscaler has a lease.
+    nonisolated func workload(scaledBy scaler: JSONValue, _ lease: WorkloadLease) async throws -> JSONValue? {
         guard lease.kind == .horizontalPodAutoscaler, lease.endedAt == nil,
             let reference = scaler[path: "spec", "scaleTargetRef"], let version = reference["apiVersion"]?.stringValue,
             let kind = reference["kind"]?.stringValue, let name = reference["name"]?.stringValue
-        else { return false }
+        else { return nil }
         var scaled: WorkloadLease = lease
         (scaled.apiVersion, scaled.name) = (version, name)
         scaled.kind = ChangeTarget(apiVersion: version, kind: kind, name: name).kind
         do {
-            return try await workload(of: scaled)?.hasKeepAnnotation == true
+            return try await workload(of: scaled)
         } catch let status as Status where status.hasCode(.forbidden, .badRequest) {
             // The end must not depend on a kind that no role opens. Its notice is on the autoscaler, which can be kept too.
-            return false
+            return nil
         }
     }
 

@@ -66,7 +66,8 @@ struct WorkloadEnder: Sendable {
             return reading
         }
         reading.isAdmittedAgain = lease.formerOwner != nil && list.hasAdmitted(ownerOf: lease)
-        reading.isScaledWorkloadKept = try await reader.isWorkloadKept(of: live, lease)
+        let scaled: JSONValue? = try await reader.workload(scaledBy: live, lease)
+        reading.isScaledWorkloadKept = scaled?.hasKeepAnnotation == true
         if LeaseStep.needsSurroundings(lease, of: live, term: term, at: context.now()) {
             if isHeldByHalts { reading.halt = halt(of: live) }
             do {
@@ -81,11 +82,11 @@ struct WorkloadEnder: Sendable {
             lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind) || live[path: "status", "succeeded"] != nil
         let needsSize: Bool =
             lease.grant != nil && lease.endedAt == nil && lease.noticeAt == nil && mayHaveChanged && !isOver
-        let isTakenOver: Bool = lease.isTakenOver(live)
+        let isTakenOver: Bool = reading.isScaledWorkloadKept || lease.isTakenOver(live)
         if needsSize || isTakenOver {
             do {
                 let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
-                    TargetChange(unchanged: live))
+                    TargetChange(unchanged: scaled ?? live))
                 let input: GateInput = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change))
                 if needsSize { reading.size = input.leasedSize(after: lease.size) }
                 if isTakenOver { reading.requestedHourly = input.requestedHourly }

@@ -22,7 +22,7 @@ extension WorkloadLeaseReconciler {
         var found: JSONValue? = stored
         if found == nil { found = try await reader.workload(of: known) }
         guard let live = found else { return }
-        let isWorkloadKept: Bool = try await reader.isWorkloadKept(of: live, known)
+        let isWorkloadKept: Bool = try await reader.workload(scaledBy: live, known)?.hasKeepAnnotation == true
         if let unleased, isWorkloadKept || unleased.isTakenOver(live) {
             try await pipeline.ledgers.updateWorkloads { $0.forgetEnding(of: unleased) }
         }
