@@ -890,18 +890,35 @@ class ChartStory(ReleaseStory):
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
         until("the volume is released", lambda: self.status(make("PersistentVolume", self.name))["phase"] == "Released")
 
-    def scaled_volumes(self, is_new=False):
-        """The same for the volumes of the pods that a wider autoscaler adds."""
-        server, scaler = self.workload("StatefulSet", "db", 1, 0), self.scaler_of("db", 1)
+    def autoscaled_set(self, size):
+        """A StatefulSet whose scale-down deletes volumes, and its autoscaler."""
+        server, scaler = self.workload("StatefulSet", "db", 1, 0), self.scaler_of("db", size, size)
         scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"
         spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
         server["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": spec}]
         server["spec"]["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": "Delete"}
         del server["spec"]["replicas"]
-        volume = spec | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": "/data"}}
-        volume["claimRef"] = {"namespace": self.name, "name": "data-db-0"}
-        del volume["resources"]
-        self.admin.create(make("PersistentVolume", self.name, spec=volume))
+        volume = {"capacity": {"storage": "1Gi"}, "accessModes": spec["accessModes"], "hostPath": {"path": "/data"}}
+        for ordinal in range(size):
+            claim = {"claimRef": {"namespace": self.name, "name": f"data-db-{ordinal}"}}
+            self.admin.create(make("PersistentVolume", f"{self.name}-{ordinal}", spec=volume | claim))
+        return server, scaler
+
+    def unscaled_volumes(self):
+        """The earlier manifest has no replicas, so the rollback leaves one until the autoscaler is back."""
+        server, scaler = self.autoscaled_set(2)
+        self.save(server, scaler)
+        self.install_under_limit(1)
+        until("the autoscaler has raised it", lambda: self.status(server).get("readyReplicas") == 2)
+        server["spec"]["replicas"] = 3
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, self.web, self.hook)
+        self.expect_warning("deletes the volume data-db-1")
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+
+    def scaled_volumes(self, is_new=False):
+        """The approver also learns of the volumes of the pods that a wider autoscaler adds."""
+        server, scaler = self.autoscaled_set(1)
         if is_new:
             self.save(server | {"spec": server["spec"] | {"replicas": 1}})
         else:

@@ -60,7 +60,9 @@ extension WriteJudge {
             })
         else { return nil }
         let policies: PolicySet = context.cluster.policySetNow
-        let deletesVolume: Bool = changes.contains { $0.stepName == change.name && policies.deletesVolume($0) }
+        // If a deleted autoscaler returns, the write of its workload answers for the replicas that the upgrade has added.
+        let parts: [TargetChange] = part.verb == .update ? changes.filter { $0.stepName == change.name } : [change]
+        let deletesVolume: Bool = parts.contains(where: policies.deletesVolume)
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
             // A rollback that deletes an autoscaler also resets the replicas of its workload.
             let scaler: RequestedWrite? =
@@ -76,7 +78,14 @@ extension WriteJudge {
                 now - start < WriteMachine.timeout.duration
             else { return false }
             if scaler != nil, change.isOnlyScale { return true }
-            if deletesVolume, scaler == nil {
+            let restoration: String? =
+                task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
+            let isRestored: Bool =
+                task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
+            let harmsAddedReplicas: Bool = policies.harmsAddedReplicas(
+                change, beyond: [admitted.startingReplicas, requested.replicas])
+            let showsLoss: Bool = isRestored && !harmsAddedReplicas && task.showsDataLoss(in: restoration)
+            if deletesVolume, scaler == nil, !showsLoss {
                 return objectives.contains(task.spec.objective) && requested.name.hasPrefix(HelmRollback.volumePrefix)
                     && step.attempts > 0 && part.reverses(requested, admitted: admitted)
             }
@@ -85,12 +94,7 @@ extension WriteJudge {
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
             guard objectives.contains(task.spec.objective) else { return false }
             let ignoresScale: Bool =
-                change.mostReplicas != nil || scaler != nil
-                || !policies.harmsAddedReplicas(change, beyond: [admitted.startingReplicas, requested.replicas])
-            let restoration: String? =
-                task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
-            let isRestored: Bool =
-                task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
+                change.mostReplicas != nil || scaler != nil || !harmsAddedReplicas
             return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
                 || part.reverses(requested, admitted: admitted, ignoringScale: ignoresScale)
                 || (isRestored && part.follows(requested, admitted: admitted, ignoringScale: ignoresScale))
@@ -125,6 +129,10 @@ extension AgentTask {
         let name: String? = status.plan?.scaler(addingVolumesRemovedBy: scale)
         return status.steps.contains { $0.name == name && $0.attempts > 0 }
             ? spec.writes.first { $0.name == name } : nil
+    }
+
+    fileprivate func showsDataLoss(in step: String?) -> Bool {
+        status.plan?.changes.first { $0.name == step }?.effects.contains { $0.type == .dataLost } == true
     }
 
     fileprivate func hook(deletedBy deletion: ObjectWrite) -> RequestedWrite? {
