@@ -222,6 +222,28 @@ class RollbackStory(GrantStory):
         self.expect_steady(time.time() + 10, self.pods, "the Job was deleted")
         self.note = "the Job has outlasted its task's deadline"
 
+    def kept_parts(self):
+        """A person keeps one autoscaled server of a grant by its Deployment, and another by its autoscaler."""
+        self.begin(gpus=4)
+        keep = {"metadata": {"annotations": {"interlock.dev/keep": "true"}}}
+        settings = self.passes(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        first, second = (self.named("Deployment", name) for name in ("first", "second"))
+        first["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "app"}}]
+        for item in first, self.scaler_of("first", 2), second:
+            self.passes(item)
+        scaler = self.passes(self.scaler_of("second", 2))
+        until("their pods run", lambda: self.pods() == 2)
+        self.refused(lambda: self.agent.patch(scaler, keep), "interlock.dev/keep")
+        self.person.patch(first, keep)
+        self.person.patch(scaler, keep)
+        until("the first is reported", self.takeovers, every=1)
+        self.refused(lambda: self.agent.delete(settings), "in use by Deployment first")
+        until("the grant is revoked", self.revoked_at, every=2)
+        notes = until("both are reported", lambda: len(found := self.takeovers()) == 2 and found, every=1)
+        require(all("13.76 USD per hour" in note for note in notes), f"the notices say: {notes}")
+        self.expect_steady(time.time() + 10, lambda: self.pods() == 2, "a kept server was stopped")
+        self.note = "both servers have stayed, with their ConfigMap"
+
     def kept_before(self):
         """A leased step must not add replicas that nothing ends, and a task names the end that stops its workload."""
         server = self.person.create(self.named("Deployment", "server"))

@@ -25,4 +25,6 @@ struct FoundEffect: Sendable, Hashable {
     var isOwnWork: Bool = false
     /// For an effect on another workload: the beginning of its text, which names that workload.
     var cause: String = ""
+    /// For a ConfigMap: the workloads that use it, such as `Deployment web`.
+    var users: [String] = []
 }

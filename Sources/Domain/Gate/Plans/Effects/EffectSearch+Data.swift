@@ -52,7 +52,7 @@ extension EffectSearch {
         let names: String = Self.list(removed.map { $0.contains(" ") ? "?" : $0 })
         let loss: String = "removes the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
-            add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: !isDeletion)
+            add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: !isDeletion, users: users)
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.
             add(.dataLost, loss, isOwnWork: true)

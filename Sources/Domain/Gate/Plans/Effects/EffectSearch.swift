@@ -93,12 +93,13 @@ struct EffectSearch {
     }
 
     mutating func add(
-        _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = ""
+        _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
+        users: [String] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
         if !found.contains(where: { $0.effect == effect }) {
-            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork, cause: cause))
+            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork, cause: cause, users: users))
         }
     }
 

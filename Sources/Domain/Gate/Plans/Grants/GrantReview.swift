@@ -111,9 +111,14 @@ struct GrantReview {
             }
     }
 
-    /// The work of an own object is the agent's to lose. The volumes of a workload are not, nor are the Jobs of people.
+    /// The work of an own object is the agent's to lose. The volumes of a workload are not, nor are the Jobs of people, or
+    /// the ConfigMaps of a workload that somebody has taken over.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
         if change.kind == .cronJob, change.operation == .delete { return !found.isOwnWork }
+        let isForTakenOver: Bool = context.commitments.leases.contains {
+            $0.isForeign == true && $0.namespace == namespace && found.users.contains("\($0.kind.name) \($0.name)")
+        }
+        if isForTakenOver { return true }
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown
         return !found.isOwnWork && !isOwnContent && ![.workLost, .accessGained].contains(found.effect.type)
     }

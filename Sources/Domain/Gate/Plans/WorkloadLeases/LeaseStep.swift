@@ -186,6 +186,7 @@ package struct LeaseStep: Sendable {
         if takeover == .raised, pods?.isAutoscaled == true, lease.ending.sizes["/replicas"] != 0 { takeover = nil }
         if lease.stoppedAt != nil, pods?.isRequeuedByPerson == true { takeover = .requeued }
         if earlier.uid == nil, earlier.from == nil, lease.ending.isUnknown(live["spec"]) { takeover = .replaced }
+        if pods?.hasKeptAutoscaler == true { takeover = takeover ?? .keptAutoscaler }
         if reading.isScaledWorkloadKept { takeover = .keptWorkload }
         guard let takeover else {
             // A task returns its fields to their earlier managers, so only the noted size tells its write from a person's.
@@ -224,7 +225,7 @@ package struct LeaseStep: Sendable {
             lease.hourly = [measured, estimate].compactMap(\.self).max()
         }
         // The old pods of a rollout are about to go, and an autoscaler can reach its maximum at any time.
-        if takeover == .rewritten || lease.kind == .horizontalPodAutoscaler, let requested = reading.requestedHourly {
+        if takeover == .rewritten || reading.isAutoscaled, let requested = reading.requestedHourly {
             lease.hourly = requested
         }
         lease.currency = lease.currency ?? reading.costs?.currency

@@ -89,6 +89,14 @@ struct LeasedPods {
     /// An autoscaler changes the replicas at any time, so it is unknown whether a person has raised or lowered them.
     var isAutoscaled: Bool { autoscaler != nil }
 
+    /// An autoscaler that is much older than the workload was kept for an earlier workload with that name.
+    var hasKeptAutoscaler: Bool {
+        guard let autoscaler, autoscaler.hasKeepAnnotation, let created = PodView(autoscaler).createdAt else {
+            return false
+        }
+        return PodView(live).createdAt.map { $0 <= created + WorkloadList.writeTime } ?? false
+    }
+
     var isKeptByAutoscaler: Bool { autoscaler.map { lease.ending.isUndone(byAutoscaler: $0["spec"]) } ?? false }
 
     var runningReplicaSets: [JSONValue] {

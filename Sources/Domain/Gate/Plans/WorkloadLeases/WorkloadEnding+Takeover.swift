@@ -8,7 +8,7 @@ import KubeCore
 /// person from a controller. Where they do not, the end stays.
 extension WorkloadEnding {
     enum Takeover: Hashable {
-        case kept, keptWorkload, raised, rewritten, requeued, orphaned, adopted, autoscaled
+        case kept, keptWorkload, keptAutoscaler, raised, rewritten, requeued, orphaned, adopted, autoscaled
         case synced(tool: String)
         /// Another object has its name.
         case replaced
@@ -17,6 +17,7 @@ extension WorkloadEnding {
             switch self {
             case .kept: "it has the annotation \(InterlockKey.keep)"
             case .keptWorkload: "its workload has the annotation \(InterlockKey.keep)"
+            case .keptAutoscaler: "its autoscaler has the annotation \(InterlockKey.keep)"
             case .raised: "a person has raised its size or resumed it"
             case .rewritten: "a person has changed its containers"
             case .requeued: "a person has activated it in its queue"

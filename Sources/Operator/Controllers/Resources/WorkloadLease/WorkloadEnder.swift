@@ -82,14 +82,20 @@ struct WorkloadEnder: Sendable {
             lease.pendingUntil != nil || ![.job, .pod].contains(lease.kind) || live[path: "status", "succeeded"] != nil
         let needsSize: Bool =
             lease.grant != nil && lease.endedAt == nil && lease.noticeAt == nil && mayHaveChanged && !isOver
-        let isTakenOver: Bool = reading.isScaledWorkloadKept || lease.isTakenOver(live)
+        let isTakenOver: Bool =
+            reading.isScaledWorkloadKept || lease.isTakenOver(live)
+            || reading.surroundings?.autoscalers.contains(where: \.hasKeepAnnotation) == true
         if needsSize || isTakenOver {
             do {
                 let change: TargetChange = try await WorkloadReader(context, in: lease.namespace).described(
                     TargetChange(unchanged: scaled ?? live))
                 let input: GateInput = try context.cluster.snapshot(at: context.now()).evaluate(request(for: change))
                 if needsSize { reading.size = input.leasedSize(after: lease.size) }
-                if isTakenOver { reading.requestedHourly = input.requestedHourly }
+                if isTakenOver {
+                    (reading.requestedHourly, reading.isAutoscaled) = (
+                        input.requestedHourly, change.mostReplicas != nil
+                    )
+                }
             } catch  where !needsSize {
                 // A takeover must not wait for its price. Its notice then has the last known one.
                 try Task.checkCancellation()
