@@ -904,17 +904,21 @@ class ChartStory(ReleaseStory):
             self.admin.create(make("PersistentVolume", f"{self.name}-{ordinal}", spec=volume | claim))
         return server, scaler
 
-    def unscaled_volumes(self):
+    def unscaled_volumes(self, replicas=3):
         """The earlier manifest has no replicas, so the rollback leaves one until the autoscaler is back."""
         server, scaler = self.autoscaled_set(2)
         self.save(server, scaler)
         self.install_under_limit(1)
         until("the autoscaler has raised it", lambda: self.status(server).get("readyReplicas") == 2)
-        server["spec"]["replicas"] = 3
+        server["spec"]["replicas"] = replicas
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(server, self.web, self.hook)
         self.expect_warning("deletes the volume data-db-1")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+
+    def pinned_volumes(self):
+        """The same if the upgrade keeps the present size, so that only the rollback writes the StatefulSet."""
+        self.unscaled_volumes(replicas=2)
 
     def scaled_volumes(self, is_new=False):
         """The approver also learns of the volumes of the pods that a wider autoscaler adds."""

@@ -82,9 +82,12 @@ extension WriteJudge {
                 task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
             let isRestored: Bool =
                 task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
+            let shown: PlannedChange? = task.status.plan?.changes.first { $0.name == restoration }
+            let shownSize: JSONValue? = shown?.differences.first { $0.path == "/spec/replicas" }?.from
             let harmsAddedReplicas: Bool = policies.harmsAddedReplicas(
-                change, beyond: [admitted.startingReplicas, requested.replicas])
-            let showsLoss: Bool = isRestored && !harmsAddedReplicas && task.showsDataLoss(in: restoration)
+                change, beyond: [admitted.startingReplicas, requested.replicas, shownSize])
+            let showsLoss: Bool =
+                isRestored && !harmsAddedReplicas && shown?.effects.contains { $0.type == .dataLost } == true
             if deletesVolume, scaler == nil, !showsLoss {
                 return objectives.contains(task.spec.objective) && requested.name.hasPrefix(HelmRollback.volumePrefix)
                     && step.attempts > 0 && part.reverses(requested, admitted: admitted)
@@ -97,6 +100,7 @@ extension WriteJudge {
                 change.mostReplicas != nil || scaler != nil || !harmsAddedReplicas
             return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
                 || part.reverses(requested, admitted: admitted, ignoringScale: ignoresScale)
+                || (showsLoss && requested.isOnlyInRollback && change.isOnlyScale)
                 || (isRestored && part.follows(requested, admitted: admitted, ignoringScale: ignoresScale))
         }
     }
@@ -129,10 +133,6 @@ extension AgentTask {
         let name: String? = status.plan?.scaler(addingVolumesRemovedBy: scale)
         return status.steps.contains { $0.name == name && $0.attempts > 0 }
             ? spec.writes.first { $0.name == name } : nil
-    }
-
-    fileprivate func showsDataLoss(in step: String?) -> Bool {
-        status.plan?.changes.first { $0.name == step }?.effects.contains { $0.type == .dataLost } == true
     }
 
     fileprivate func hook(deletedBy deletion: ObjectWrite) -> RequestedWrite? {
