@@ -238,6 +238,14 @@ class RollbackStory(GrantStory):
         self.person.patch(scaler, keep)
         until("the first is reported", self.takeovers, every=1)
         self.refused(lambda: self.agent.delete(settings), "in use by Deployment first")
+        # Like the Job of a JobSet, it stands between its pod and the kept workload.
+        code, job = self.passes(make("ConfigMap", "code", self.name, data={"a": "1"})), self.workload("Job", "part", 1)
+        job["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "code"}}]
+        owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "first", "controller": True}
+        job["metadata"]["ownerReferences"] = [owner | {"uid": self.admin.get(first)["metadata"]["uid"]}]
+        self.admin.create(job)
+        until("its pod runs", lambda: self.observer.running(self.name, "part"))
+        self.refused(lambda: self.agent.delete(code), "in use by Job part")
         until("the grant is revoked", self.revoked_at, every=2)
         notes = until("both are reported", lambda: len(found := self.takeovers()) == 2 and found, every=1)
         require(all("13.76 USD per hour" in note for note in notes), f"the notices say: {notes}")

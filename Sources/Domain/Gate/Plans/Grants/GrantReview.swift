@@ -115,12 +115,22 @@ struct GrantReview {
     /// the ConfigMaps of a workload that somebody has taken over.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
         if change.kind == .cronJob, change.operation == .delete { return !found.isOwnWork }
-        let isForTakenOver: Bool = context.commitments.leases.contains {
-            $0.isForeign == true && $0.namespace == namespace && found.users.contains("\($0.kind.name) \($0.name)")
-        }
-        if isForTakenOver { return true }
+        if includesTakenOver(found.users) { return true }
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown
         return !found.isOwnWork && !isOwnContent && ![.workLost, .accessGained].contains(found.effect.type)
+    }
+
+    /// The pods of a JobSet or a RayJob belong to another workload, which it owns.
+    private func includesTakenOver(_ users: [String]) -> Bool {
+        guard !users.isEmpty else { return false }
+        func isUser(_ id: WorkloadID) -> Bool { users.contains("\(id.kind.name) \(id.name)") }
+        let known: NamespaceWorkloads = context.commitments.existing[namespace]?.workloads ?? NamespaceWorkloads()
+        let owners: [WorkloadID] = known.objects.keys.filter(isUser).flatMap {
+            known.chain(from: $0, ownedBy: known.owner(of: $0)) { _ in false }
+        }
+        return context.commitments.leases.contains {
+            $0.isForeign == true && $0.namespace == namespace && (isUser($0.id) || owners.contains($0.id))
+        }
     }
 
     /// For the objects of others.
