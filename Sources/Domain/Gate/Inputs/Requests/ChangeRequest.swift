@@ -199,10 +199,19 @@ public struct TargetChange: Sendable, Hashable {
     }
 }
 
-extension TargetChange {
+/// A change of a request or of its plan.
+package protocol NamedChange {
+    var name: String { get }
+}
+
+extension NamedChange {
     /// The change of the task that writes it. The name of an indirect change begins with its actor's.
     package var stepName: String { String(name.prefix { $0 != "/" }) }
+}
 
+extension PlannedChange: NamedChange {}
+
+extension TargetChange: NamedChange {
     /// The name of a Role can be any text, and must not pass for a part of a sentence.
     var shownTarget: String {
         direct == nil || target.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.:".contains($0)) }

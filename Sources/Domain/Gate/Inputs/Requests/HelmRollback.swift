@@ -40,7 +40,7 @@ extension PlanStatus {
                 && planned.kind == scale.kind && planned.target == scale.target
                 && range?.from.podCount ?? .max <= new && old <= range?.to.podCount ?? 0
         }
-        return scaling.map { String($0.name.prefix { $0 != "/" }) }
+        return scaling?.stepName
     }
 }
 

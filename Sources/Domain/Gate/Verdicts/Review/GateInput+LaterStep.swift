@@ -49,11 +49,12 @@ extension GateInput {
     package func laterEnd(thanIn plan: PlanStatus) -> String? {
         for decoded in changes {
             let change: TargetChange = decoded.change
+            guard let planned = plan.changes.first(where: { $0.name == change.name && $0.lease != nil }) else {
+                continue
+            }
             // The lease of an autoscaler limits the pods of its workload.
             let parts: [DecodedChange] = changes.filter { [$0.change.name, $0.change.stepName].contains(change.name) }
-            guard let planned = plan.changes.first(where: { $0.name == change.name && $0.lease != nil }),
-                parts.contains(where: { $0.workload?.raises == true })
-            else { continue }
+            guard parts.contains(where: { $0.workload?.raises == true }) else { continue }
             // A task's own step fails instead.
             if change.direct != nil,
                 let kept = parts.first(where: { $0.change.state.annotations[InterlockKey.keep] != nil })

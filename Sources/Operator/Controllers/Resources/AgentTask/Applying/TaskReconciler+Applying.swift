@@ -109,7 +109,7 @@ extension TaskReconciler {
         if let live, try await sealEarlierValues(of: live, in: &step) { return }
         // The plan can count on a running lease of the target, or of the workload that it scales.
         for leased in step.task.status.plan?.changes ?? []
-        where leased.lease != nil && leased.name.prefix(while: { $0 != "/" }) == step.change.name {
+        where leased.lease != nil && leased.stepName == step.change.name {
             try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeover(
                 of: leased.kind, named: leased.target, in: step.task.key.namespace)
         }
