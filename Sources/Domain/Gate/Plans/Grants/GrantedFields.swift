@@ -210,6 +210,7 @@ package struct GrantedFields {
             OpenFields.contain(leaf.steps, of: .pod) || leaf.field.path.contains("/tolerations/")
             || leaf.steps == ["csi", "driver"]
             || ["hostPath", "storageClassName", "runtimeRef"].contains(leaf.steps.first)
+            || ["serviceType", "priorityClass", "queue"].contains(leaf.steps.last)
         return steps.joined(separator: ".") + "=" + Self.text(of: leaf.field.to, isOpen: isOpen)
     }
 
