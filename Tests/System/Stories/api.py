@@ -21,6 +21,8 @@ VERSIONS = {
     "apiextensions.k8s.io/v1": "CustomResourceDefinition",
     "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",
+    "kubeflow.org/v1": "PyTorchJob",
+    "ray.io/v1": "RayCluster",
     "karpenter.sh/v1": "NodePool NodeClaim",
     "karpenter.kwok.sh/v1alpha1": "KWOKNodeClass",
 }

@@ -103,6 +103,7 @@ NAMED = {
     **{name: Plot("rollback", name) for name in ("overtaken-step", "kept-parts")},
     **{name: Plot("chart", name) for name in ("unowned-replicas", "reloaded-secret")},
     **{name: Plot("chart", name) for name in ("scaled-volumes", "autoscaled-volumes", "unscaled-volumes")},
+    **{name: Plot("operator", name) for name in ("taken-training", "leased-workers")},
     "pinned-volumes": Plot("chart", "pinned-volumes"),
     "renewed-step": Plot("rollback", "renewed-step"),
     **{name: Plot("defaults", name) for name in ("default-gpus", "default-cpus")},

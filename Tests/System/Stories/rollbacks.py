@@ -231,7 +231,9 @@ class RollbackStory(GrantStory):
         first["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "app"}}]
         for item in first, self.scaler_of("first", 2), second:
             self.passes(item)
-        scaler = self.passes(self.scaler_of("second", 2))
+        scaler = self.scaler_of("second", 2)
+        self.refused(lambda: self.agent.create(scaler | {"metadata": scaler["metadata"] | keep["metadata"]}), "dev/keep")
+        scaler = self.passes(scaler)
         until("their pods run", lambda: self.pods() == 2)
         self.refused(lambda: self.agent.patch(scaler, keep), "interlock.dev/keep")
         self.person.patch(first, keep)

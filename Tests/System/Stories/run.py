@@ -17,6 +17,7 @@ from ends import EndStory
 from facts import FactsStory
 from grants import GrantStory
 from leftovers import LeftoverStory
+from operators import OperatorStory
 from plots import NAMED, find
 from pools import PoolStory
 from releases import ChartStory, ReleaseStory
@@ -48,6 +49,7 @@ def tell(world, name, turn):
         "facts": FactsStory,
         "grant": GrantStory,
         "leftover": LeftoverStory,
+        "operator": OperatorStory,
         "series": SeriesStory,
         "defaults": DefaultsStory,
         "rollback": RollbackStory,

@@ -359,6 +359,20 @@ struct LeaseStepTests {
         #expect((step.lease.dueAt != nil) == isMeasured)
     }
 
+    @Test("the annotation of an autoscaler does not keep a later workload with the same name", arguments: [-600, 600])
+    func keptAutoscaler(secondsAfterWorkload: Int) {
+        var world = LeaseWorld()
+        world.live = world.live.merging(patch: ["metadata": ["creationTimestamp": world.now.json]])
+        let metadata: JSONValue = [
+            "creationTimestamp": (world.now + .seconds(secondsAfterWorkload)).json,
+            "annotations": ["interlock.dev/keep": "true"],
+        ]
+        let target: JSONValue = ["apiVersion": "apps/v1", "kind": "StatefulSet", "name": "work"]
+        world.around.autoscalers = [["metadata": metadata, "spec": ["scaleTargetRef": target]]]
+        world.reachEnd()
+        #expect(world.replicas == (secondsAfterWorkload > 0 ? 4 : 0))
+    }
+
     @Test("a finished PyTorchJob keeps its room only while a worker runs", arguments: [false, true])
     func finishedTraining(hasWorker: Bool) {
         var (world, pods, size) = (LeaseWorld(.job), PodWorld(), LeasedSize())

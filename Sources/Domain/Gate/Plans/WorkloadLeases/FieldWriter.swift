@@ -18,9 +18,16 @@ struct FieldWriter {
         }
     }
 
-    func owns(_ steps: [String]) -> Bool { fields(at: steps) != nil }
-
-    func fields(at steps: [String]) -> JSONValue? { steps.reduce(manager.fields as JSONValue?) { $0?["f:" + $1] } }
+    /// After a `*`, the last step is a field at any depth of a list. The owner of an atomic list owns all of its fields.
+    func owns(_ steps: [String]) -> Bool {
+        let known: ArraySlice<String> = steps.prefix { $0 != "*" }
+        guard let fields = known.reduce(manager.fields as JSONValue?, { $0?["f:" + $1] }) else { return false }
+        guard known.count < steps.count, let name = steps.last else { return true }
+        func hasField(_ set: JSONValue) -> Bool {
+            (set.objectValue ?? [:]).contains { $0.key == "f:" + name || hasField($0.value) }
+        }
+        return fields == [:] || hasField(fields)
+    }
 
     func hasWritten(after known: Timestamp?) -> Bool {
         guard let known else { return true }

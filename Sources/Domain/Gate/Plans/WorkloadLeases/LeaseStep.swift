@@ -218,6 +218,7 @@ package struct LeaseStep: Sendable {
             reading.live.map {
                 $0.number(at: "status", "readyReplicas") < $0.number(at: "spec", "replicas")
                     || (takeover == .raised && $0.number(at: "status", "ready") < $0.number(at: "spec", "parallelism"))
+                    || (takeover == .raised && !OperatorSpec($0["spec"]).counts.isEmpty)
             } ?? false
         let measured: Money? = lease.hourly == .zero ? nil : lease.hourly
         if measured == nil || isStarting {

@@ -230,6 +230,21 @@ extension WorkloadLease {
     }
 }
 
+extension GateInput {
+    /// Whether the request would be denied if it asked for a lease.
+    package var refusesLease: Bool {
+        request.changes.contains { change in
+            if change.state.annotations[InterlockKey.keep] != nil { return true }
+            do throws(WorkloadEnding.Refusal) {
+                _ = try WorkloadEnding.of(change, context.policies.workloadKinds)
+            } catch {
+                return true
+            }
+            return false
+        }
+    }
+}
+
 extension Gate {
     /// The changes of a request that Interlock would have to end later.
     package static func leasedChanges(of request: ChangeRequest, in context: GateContext) -> [TargetChange] {

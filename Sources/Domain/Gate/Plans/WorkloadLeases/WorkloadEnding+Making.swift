@@ -159,8 +159,10 @@ extension TargetChange {
         }
     }
 
-    var isResumption: Bool {
-        func isSuspended(_ spec: JSONValue?) -> Bool { (spec?["runPolicy"] ?? spec)?["suspend"] == true }
-        return isSuspended(before) && !isSuspended(after)
-    }
+    var isResumption: Bool { before.isSuspended && !after.isSuspended }
+}
+
+extension JSONValue? {
+    /// Of a workload's spec.
+    var isSuspended: Bool { (self?["runPolicy"] ?? self)?["suspend"] == true }
 }

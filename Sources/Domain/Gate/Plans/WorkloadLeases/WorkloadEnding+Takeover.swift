@@ -47,6 +47,8 @@ extension WorkloadEnding {
 
     /// Makes a state that is no takeover the one that later states are compared with. No write of an agent may be pending.
     mutating func accept(_ spec: JSONValue?, at now: Timestamp) {
+        // The marks of 0.4.0 lack the containers of an operator's kind.
+        if marks.contains(Self.digest([])) { marks = [mark(of: spec)] }
         if hasOtherContainers(spec) { note(spec, at: now) }
         let (current, recent) = (mark(of: spec), marks.suffix(8))
         marks.removeAll { $0 != current && !recent.contains($0) }
@@ -71,7 +73,7 @@ extension WorkloadEnding {
         if let tool = writers.first(where: { $0.syncTool != nil && isClaimed(by: $0, in: live) })?.syncTool {
             return .synced(tool: tool)
         }
-        if hasOtherContainers(live["spec"]), isRewrittenByPerson(among: writers) { return .rewritten }
+        if hasOtherContainers(live["spec"]), isRewrittenByPerson(live["spec"], among: writers) { return .rewritten }
         return raisedFields(in: live["spec"]).contains { writers.isSetByPerson(["spec"] + $0) } ? .raised : nil
     }
 
@@ -83,10 +85,10 @@ extension WorkloadEnding {
     /// Whether a change starts or adds anything that the end takes back.
     func isRaised(by change: TargetChange) -> Bool {
         let before: [String: Int] = measuredSizes(of: change.before)
+        let idle: [String] =
+            change.after.isSuspended ? ["/parallelism"] + OperatorSpec(change.after).counts.keys : []
         return change.after != nil
-            && measuredSizes(of: change.after).contains { path, size in
-                size > before[path] ?? 0 && (path != "/parallelism" || change.after?["suspend"] != true)
-            }
+            && measuredSizes(of: change.after).contains { $0.value > before[$0.key] ?? 0 && !idle.contains($0.key) }
     }
 
     /// Whether an agent's write leaves field managers that would pass for a sync tool, or for a later write of a person.
@@ -128,20 +130,15 @@ extension WorkloadEnding {
 
     /// The time of a manager is that of its last write to any field. It proves nothing if a reloader has written at about the
     /// same time, before a reading could accept that change.
-    private func isRewrittenByPerson(among writers: [FieldWriter]) -> Bool {
-        let authors: [FieldWriter] = writers.filter { $0.hasWritten(after: knownAt) && Self.ownsCode($0) }
+    private func isRewrittenByPerson(_ spec: JSONValue?, among writers: [FieldWriter]) -> Bool {
+        let places: [[String]] =
+            Self.podPaths.map { $0 + ["containers", "*"] } + OperatorSpec(spec).containers.map(\.steps)
+        let code: [[String]] = places.flatMap { place in Self.codeFields.map { ["spec"] + place + [$0] } }
+        let authors: [FieldWriter] = writers.filter { $0.hasWritten(after: knownAt) && code.contains(where: $0.owns) }
         let others: [FieldWriter] = authors.filter { !$0.manager.isRunByPerson }
         return authors.contains { author in
             author.manager.isRunByPerson
                 && !others.contains { $0.hasWritten(after: author.time.map { $0 + .seconds(-90) }) }
-        }
-    }
-
-    private static func ownsCode(_ writer: FieldWriter) -> Bool {
-        podPaths.contains { path in
-            (writer.fields(at: ["spec"] + path + ["containers"])?.objectValue ?? [:]).contains { _, container in
-                codeFields.contains { container["f:" + $0] != nil }
-            }
         }
     }
 
@@ -151,7 +148,7 @@ extension WorkloadEnding {
 
     /// A field that suspends counts as 0 if it does, and otherwise as 1.
     private func measuredSizes(of spec: JSONValue?) -> [String: Int] {
-        var found: [String: Int] = [:]
+        var found: [String: Int] = isCreated == true ? OperatorSpec(spec).counts : [:]
         for field in patch.isEmpty ? [] : JSONDifference.between(before: nil, after: .object(patch)) {
             let value: JSONValue? = Self.value(at: FieldPath(field.path).steps, in: spec)
             found[field.path] = Int(clamping: value?.integerValue ?? (value == true ? 0 : 1))
@@ -162,14 +159,16 @@ extension WorkloadEnding {
 
     private func hasOtherContainers(_ spec: JSONValue?) -> Bool {
         let current: String = mark(of: spec)
-        return !marks.isEmpty && !marks.contains { $0.hasPrefix(current) }
+        return !marks.isEmpty && !marks.contains { $0.hasPrefix(current) || $0.hasPrefix(Self.digest([])) }
     }
 
     /// After a scale-up, a new release of the workload is no takeover, so its containers do not count.
     private func mark(of spec: JSONValue?) -> String {
         // A task adds a variable to the Job that it has planned.
         let spec: JSONValue? = patch["suspend"] == nil ? spec : spec.map(JobTemplate.judged)
-        let containers: [JSONValue] = isCreated == true ? Self.pod(in: spec)?["containers"]?.arrayValue ?? [] : []
+        let containers: [JSONValue] =
+            isCreated == true
+            ? Self.pod(in: spec)?["containers"]?.arrayValue ?? OperatorSpec(spec).containers.map(\.value) : []
         return Self.digest(containers.map { container in .array(Self.codeFields.map { container[$0] ?? .null }) })
     }
 

@@ -75,7 +75,7 @@ struct WriteVerdict: Sendable {
         }
         isAllowedAsRevert = result.input.isAllowedAsRevert
         exceedsGrant = verdict.rules.contains { $0.code == Finding.grantCeilingCode }
-        advice += Self.advice(onEndOf: plan, summary, of: write, passes: outcome == .allowed)
+        advice += Self.advice(onEndOf: plan, summary, result.input, of: write, passes: outcome == .allowed)
         self.summary = summary
         self.request = request
         rules = verdict.rules + result.assessment.advisories
@@ -84,9 +84,9 @@ struct WriteVerdict: Sendable {
     }
 
     /// Agents cannot know about leases and grants, so the answer tells them where one would help.
-    private static func advice(onEndOf plan: PlanStatus, _ summary: PlanSummary, of write: AgentWrite, passes: Bool)
-        -> [String]
-    {
+    private static func advice(
+        onEndOf plan: PlanStatus, _ summary: PlanSummary, _ input: GateInput, of write: AgentWrite, passes: Bool
+    ) -> [String] {
         guard write.parts.count == 1, !write.review.isOfHelmHistory, let change = plan.changes.first else { return [] }
         guard change.lease == nil else {
             return passes && !write.review.isDryRun ? ["Interlock: \(summary.headline)"] : []
@@ -103,7 +103,7 @@ struct WriteVerdict: Sendable {
         // A lease can lower the limits of an autoscaler, but cannot take a new one back.
         guard plan.cost?.unnoticed != nil,
             change.verb != .create || write.write.target.kind != .horizontalPodAutoscaler,
-            write.write.after?.hasKeepAnnotation != true
+            !input.refusesLease
         else { return [] }
         let object: String = "\(write.review.resource.plural)/\(write.review.key.name) -n \(write.namespace)"
         let command: String = "kubectl annotate \(object) --overwrite \(InterlockKey.lease)=4h"

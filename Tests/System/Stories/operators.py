@@ -1,0 +1,75 @@
+"""An agent trains with the kinds of operators. No operator runs, so these stories check specs and notices."""
+
+import time
+
+from api import Refusal, documents, make, require, run, until, version_of
+from grants import GrantStory
+from team import patiently
+
+
+class OperatorStory(GrantStory):
+    def set_up(self):
+        for kind in "PyTorchJob", "RayCluster":
+            self.define(kind)
+        flags = ["-n", self.name, "--user", self.name, "--enforce", "--training"]
+        self.onboarding = documents(text=self.world.interlock("agent", "onboard", "bot", *flags))
+        super().set_up()
+
+    def define(self, kind):
+        (group, version), plural = version_of(kind).split("/"), f"{kind.lower()}s"
+        schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+        served = {"name": version, "served": True, "storage": True, "schema": schema}
+        spec = {"group": group, "scope": "Namespaced", "names": {"kind": kind, "plural": plural}, "versions": [served]}
+        self.admin.apply(make("CustomResourceDefinition", f"{plural}.{group}", spec=spec))
+        run("kubectl", "wait", f"crd/{plural}.{group}", "--for=condition=Established")
+
+    def training(self, kind, name, replicas=1, image="example.com/model:1"):
+        head, worker = (self.workload("Job", gpus=gpus)["spec"]["template"] for gpus in (0, 1))
+        worker["spec"]["containers"][0]["image"] = image
+        group = {"replicas": replicas, "template": worker}
+        if kind == "PyTorchJob":
+            return make(kind, name, self.name, spec={"pytorchReplicaSpecs": {"Worker": group}})
+        spec = {"headGroupSpec": {"template": head}, "workerGroupSpecs": [group | {"groupName": "gpu"}]}
+        return make(kind, name, self.name, spec=spec)
+
+    def is_suspended(self, item):
+        spec = self.admin.get(item)["spec"]
+        return spec.get("runPolicy", spec).get("suspend", False)
+
+    def taken_training(self):
+        """Only a person's raise or new image takes a workload out of the grant."""
+        self.begin(gpus=30)
+        edits = {
+            "raised": (self.person, {"replicas": 3}),
+            "rewritten": (self.person, {"image": "example.com/model:2"}),
+            "lowered": (self.person, {"replicas": 1}),
+            "own": (self.agent, {"replicas": 3, "image": "example.com/model:2"}),
+            "queued": (self.person.named("kueue"), {"replicas": 3}),
+        }
+        items = [self.passes(self.training(kind, name, 2)) for kind in ("PyTorchJob", "RayCluster") for name in edits]
+        until("the grant counts them", lambda: self.status(self.grant)["grant"].get("gpus") == 20)
+        # The times of field managers are whole seconds.
+        self.expect_steady(time.time() + 3, lambda: not self.takeovers(), "a creation was a takeover")
+        for item in items:
+            name = item["metadata"]["name"]
+            client, change = edits[name]
+            patch = {"spec": self.training(item["kind"], name, **{"replicas": 2} | change)["spec"]}
+            self.write(lambda client=client, item=item, patch=patch: client.patch(item, patch))
+        until("the grant is revoked", self.revoked_at, every=2)
+        until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
+        running = sorted(item["metadata"]["name"] for item in items if not self.is_suspended(item))
+        require(running == ["raised"] * 2 + ["rewritten"] * 2, f"these still run: {running}")
+        notes = until("they are reported", lambda: len(found := self.takeovers()) == 4 and found, every=1)
+        require(sum("20.64 USD per hour" in note for note in notes) == 2, f"the notices say: {notes}")
+        self.note = "only what a person has raised or rewritten still runs"
+
+    def leased_workers(self):
+        """An answer does not advise a lease that would be denied."""
+        cluster = self.person.create(self.training("RayCluster", "shared"))
+        patch = {"spec": self.training("RayCluster", "shared", 12)["spec"]}
+        try:
+            patiently(lambda: self.agent.patch(cluster, patch))
+        except Refusal as refusal:
+            require("requires approval" in str(refusal) and "dev/lease=" not in str(refusal), str(refusal))
+        require(self.admin.get(cluster)["spec"] == cluster["spec"], "the raise has passed unasked")
+        self.note = "the raise has waited, without advice that fails"
