@@ -22,7 +22,7 @@ VERSIONS = {
     "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",
     "kubeflow.org/v1": "PyTorchJob",
-    "ray.io/v1": "RayCluster",
+    "ray.io/v1": "RayCluster RayJob",
     "karpenter.sh/v1": "NodePool NodeClaim",
     "karpenter.kwok.sh/v1alpha1": "KWOKNodeClass",
 }

@@ -1,4 +1,4 @@
-"""An agent trains with the kinds of operators. No operator runs, so these stories check specs and notices."""
+"""An agent trains with the kinds of operators. No operator runs, so the stories create the pods that they need."""
 
 import time
 
@@ -9,7 +9,7 @@ from team import patiently
 
 class OperatorStory(GrantStory):
     def set_up(self):
-        for kind in "PyTorchJob", "RayCluster":
+        for kind in "PyTorchJob", "RayCluster", "RayJob":
             self.define(kind)
         flags = ["-n", self.name, "--user", self.name, "--enforce", "--training"]
         self.onboarding = documents(text=self.world.interlock("agent", "onboard", "bot", *flags))
@@ -30,7 +30,13 @@ class OperatorStory(GrantStory):
         if kind == "PyTorchJob":
             return make(kind, name, self.name, spec={"pytorchReplicaSpecs": {"Worker": group}})
         spec = {"headGroupSpec": {"template": head}, "workerGroupSpecs": [group | {"groupName": "gpu"}]}
-        return make(kind, name, self.name, spec=spec)
+        return make(kind, name, self.name, spec={"rayClusterSpec": spec} if kind == "RayJob" else spec)
+
+    def part_of(self, owner, item):
+        """Creates what the operator would."""
+        reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"controller": True}
+        item["metadata"]["ownerReferences"] = [reference | {key: owner["metadata"][key] for key in ("name", "uid")}]
+        return self.admin.create(item)
 
     def is_suspended(self, item):
         spec = self.admin.get(item)["spec"]
@@ -62,6 +68,45 @@ class OperatorStory(GrantStory):
         notes = until("they are reported", lambda: len(found := self.takeovers()) == 4 and found, every=1)
         require(sum("20.64 USD per hour" in note for note in notes) == 2, f"the notices say: {notes}")
         self.note = "only what a person has raised or rewritten still runs"
+
+    def kept_workers(self):
+        """An operator leaves running pods as they are, so a smaller spec frees no room."""
+        self.begin(gpus=5)
+        job = self.passes(self.training("RayJob", "job", 3))
+        cluster = self.training("RayCluster", "cluster")
+        (container,) = cluster["spec"]["workerGroupSpecs"][0]["template"]["spec"]["containers"]
+        container["resources"]["limits"]["nvidia.com/gpu"] = "2"
+        self.part_of(self.passes(cluster), self.named("Pod", "worker", gpus=2))
+        until("the grant counts its pod", lambda: self.status(self.grant)["grant"].get("hourly", "0.00") != "0.00")
+        patiently(lambda: self.agent.patch(job, {"spec": self.training("RayJob", "job", 1)["spec"]}))
+        smaller = {"spec": self.training("RayCluster", "cluster", 2)["spec"]}
+        self.refused(lambda: self.agent.patch(cluster, smaller), "suspend or delete it first")
+        self.refused(lambda: self.agent.create(self.named("Job", "more")), "would have 6 GPUs")
+        patiently(lambda: self.agent.patch(job, {"spec": {"suspend": True, "shutdownAfterJobFinishes": True}}))
+        self.passes(self.named("Job", "more"))
+        self.note = "the old workers have kept their room"
+
+    def ended_training(self):
+        """A workload that an end has suspended is not ready, so the next step does not run."""
+        self.begin(gpus=1)
+        job = self.training("PyTorchJob", "train")
+        train = {"name": "train", "target": {"apiVersion": job["apiVersion"], "kind": job["kind"], "name": "train"}}
+        publish = {"name": "publish", "target": {"apiVersion": "v1", "kind": "ConfigMap", "name": "result"}}
+        changes = [train | {"spec": job["spec"]}, publish | {"data": {"model": "a"}, "dependsOn": ["train"]}]
+        task = self.request("run", changes=changes)
+        until("it waits", lambda: "not running yet" in self.status(task)["message"], every=1)
+        until("the grant is revoked", self.revoked_at, every=2)
+        until("it has ended", lambda: self.status(task)["phase"] in ("Succeeded", "Failed", "RolledBack"), every=1)
+        require("was revoked" in self.status(task)["message"], self.status(task)["message"])
+        self.note = "the task has failed with the cause"
+
+    def raised_part(self):
+        """The cluster of a RayJob ends with the grant, so no plan may say that it leaves."""
+        self.begin(gpus=4)
+        cluster = self.part_of(self.passes(self.training("RayJob", "job")), self.training("RayCluster", "part"))
+        patch = {"spec": self.training("RayCluster", "part", 3)["spec"]}
+        self.refused(lambda: self.agent.patch(cluster, patch), "can exceed the GPUs of its grant")
+        self.note = "the request has named the grant"
 
     def leased_workers(self):
         """An answer does not advise a lease that would be denied."""

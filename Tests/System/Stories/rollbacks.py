@@ -232,7 +232,8 @@ class RollbackStory(GrantStory):
         for item in first, self.scaler_of("first", 2), second:
             self.passes(item)
         scaler = self.scaler_of("second", 2)
-        self.refused(lambda: self.agent.create(scaler | {"metadata": scaler["metadata"] | keep["metadata"]}), "dev/keep")
+        kept = scaler | {"metadata": scaler["metadata"] | keep["metadata"]}
+        self.refused(lambda: self.agent.create(kept), "interlock.dev/keep")
         scaler = self.passes(scaler)
         until("their pods run", lambda: self.pods() == 2)
         self.refused(lambda: self.agent.patch(scaler, keep), "interlock.dev/keep")

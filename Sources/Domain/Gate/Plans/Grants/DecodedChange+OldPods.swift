@@ -13,6 +13,10 @@ extension DecodedChange {
     func peak(at size: LeasedSize, after earlier: LeasedSize?) -> LeasedSize {
         guard let earlier, change.before != nil else { return size }
         if change.kind == .cronJob { return change.runningJobs > 0 ? size.combined(with: earlier, by: max) : size }
+        // KubeRay ignores a change of the cluster in a RayJob that has started.
+        if change.kind.name == "RayJob", size.pods > 0, change.staysUnsuspended {
+            return size.combined(with: earlier, by: max)
+        }
         guard size.pods > 0, isRollingOut(after: earlier) else { return size }
         let (pods, new) = (min(size.pods, 1 << 20), size.podMilliGPUs)
         let old: Int = min(earlier.oldPodMilliGPUs ?? earlier.podMilliGPUs, 1 << 30)
@@ -37,6 +41,36 @@ extension DecodedChange {
             return earlier.oldPodMilliGPUs != nil
         }
         return (status?["updatedReplicas"]).podCount ?? 0 < (status?["replicas"]).podCount ?? 0
+    }
+}
+
+extension TargetChange {
+    fileprivate var staysUnsuspended: Bool {
+        before != nil && after != nil && !before.isSuspended && !after.isSuspended
+    }
+
+    /// Whether it gives a group of pods fewer GPUs each, or removes one, although Ray and Kubeflow replace no running pod.
+    /// The spec would then no longer show the room that the workload takes.
+    func hidesRunningGPUs(by prices: PriceTable) -> Bool {
+        func groups(_ spec: JSONValue?) -> [String: JSONValue] {
+            let roles: JSONValue? = spec?["pytorchReplicaSpecs"] ?? spec?["mpiReplicaSpecs"]
+            var found: [String: JSONValue] = ["": spec?["headGroupSpec"] ?? [:]]
+            for (name, role) in roles?.objectValue ?? [:] { found[name] = role }
+            for group in spec?["workerGroupSpecs"]?.arrayValue ?? [] {
+                found["/" + (group["groupName"]?.stringValue ?? "")] = group
+            }
+            return found
+        }
+        func units(_ group: JSONValue?) -> Int {
+            PodDevices(pod: PodView.template(in: group).spec).accelerators(claims: [:], prices: prices, gpuClass: nil)
+                .units.values.reduce(0, +)
+        }
+        guard staysUnsuspended else { return false }
+        let later: [String: JSONValue] = groups(after)
+        return groups(before).contains { name, group in
+            let isEmpty: Bool = group["suspend"] == true || (group["replicas"] == 0 && group["minReplicas"] ?? 0 == 0)
+            return !isEmpty && units(group) > units(later[name])
+        }
     }
 }
 

@@ -54,6 +54,11 @@ extension GateInput {
                     .grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)
                 ]
             }
+            if change.workload?.present?.hasPods == true, change.change.hidesRunningGPUs(by: context.prices) {
+                let cause: String =
+                    "the running pods of \(change.title) would keep their GPUs beside the new ones; suspend or delete it first"
+                return [.grantNotApplicable(cause: cause)]
+            }
             return fit.excess.map {
                 .grantCeilingExceeded(grant: grant.task, resource: $0.resource, found: $0.found, limit: $0.limit)
             }
@@ -93,8 +98,17 @@ extension GateInput {
             return "; the GPU pods keep running, and still end with their \(heir.grant == nil ? "lease" : "grant")"
         }
         guard let period = grant(leftBy: decoded) else { return "" }
-        let isLeased: Bool = context.commitments.leases.contains {
-            $0.grant != nil && $0.isAbout(change, in: request.namespace)
+        // The RayCluster of a RayJob counts and ends with that.
+        let known: NamespaceWorkloads =
+            context.commitments.existing[request.namespace]?.workloads ?? NamespaceWorkloads()
+        let owner: WorkloadID? = change.state.owner.map { WorkloadID($0, change.state.ownerName ?? "") }
+        let owners = known.chain(from: WorkloadID(change.kind, change.target), ownedBy: owner) { _ in false }
+            .dropFirst()
+        let isLeased: Bool = context.commitments.leases.contains { lease in
+            let isOwner: Bool =
+                lease.namespace == request.namespace && lease.endedAt == nil && lease.kind != .cronJob
+                && owners.contains(lease.id)
+            return lease.grant != nil && (isOwner || lease.isAbout(change, in: request.namespace))
         }
         return isLeased
             ? "; this can exceed the GPUs of its grant"

@@ -145,7 +145,7 @@ struct GrantReview {
             if change.state.annotations[InterlockKey.keep] != nil {
                 return "\(decoded.title) has the annotation \(InterlockKey.keep)"
             }
-            if let owner = change.state.owner {
+            if let owner = change.state.owner, change.direct?.verb != .connect {
                 return "\(decoded.title) is a part of a \(owner.name.shown); change that one instead"
             }
             return change.before == nil

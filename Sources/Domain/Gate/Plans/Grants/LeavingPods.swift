@@ -56,8 +56,10 @@ struct LeavingPods {
     }
 
     /// Whether it has no pod too many. Pods beyond its room are then larger than their template says, as after a change of a LimitRange.
+    /// An operator may never remove such a pod.
     private static func keepsAllPods(_ lease: WorkloadLease, _ workloads: NamespaceWorkloads?) -> Bool {
         guard let workloads, lease.from != nil, lease.endedAt == nil, lease.isHeld != true else { return false }
+        if ["ray.io", "kubeflow.org"].contains(lease.kind.group) { return true }
         let active: Int = workloads.pods.count { name, pod in
             pod.stopsWithin == nil && pod.until == nil
                 && workloads.chain(from: WorkloadID(.pod, name), ownedBy: pod.owner) { $0 == lease.id }.last == lease.id

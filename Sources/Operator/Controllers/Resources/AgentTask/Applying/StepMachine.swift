@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 import Planning
 
@@ -13,6 +14,8 @@ enum StepAction: Sendable, Hashable {
     /// The target differs from what was planned.
     case replan(String)
     case fail(String)
+
+    var isFailure: Bool { if case .fail = self { true } else { false } }
 
     /// This action, or a failure if the step takes longer than `timeout`.
     ///
@@ -107,6 +110,20 @@ enum StepMachine {
             return "waiting for \(title) to be ready"
         }
         return "waiting for \(title): \(ready.message)"
+    }
+}
+
+extension GuardedSnapshot {
+    /// Whether the end of a lease or a grant has suspended it since that time.
+    func wasEnded(since start: Timestamp) -> Bool {
+        (spec["runPolicy"] ?? spec)["suspend"] == true
+            && (managedFields?.arrayValue ?? []).contains { entry in
+                let fields: JSONValue? = entry[path: "fieldsV1", "f:spec"]
+                let time: Timestamp? = entry["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
+                return entry["manager"] == .string(OwnedObjects.manager)
+                    && (fields?["f:runPolicy"] ?? fields)?["f:suspend"] != nil
+                    && time.map { $0 >= start.withoutFraction } == true
+            }
     }
 }
 

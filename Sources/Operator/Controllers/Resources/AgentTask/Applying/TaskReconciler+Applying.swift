@@ -99,7 +99,10 @@ extension TaskReconciler {
     private func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         var action: StepAction = step.action(on: live)
-        if case .fail = action, let uid = live?.metadata.uid, let start = step.status.startedAt,
+        // A suspended workload counts as ready, and the ledger shows its end a moment later.
+        let isEnded: Bool = action == .done && step.status.startedAt.map { live?.wasEnded(since: $0) } == true
+        if isEnded { action = .wait("Interlock is ending \(step.admitted.title)") }
+        if isEnded || action.isFailure, let uid = live?.metadata.uid, let start = step.status.startedAt,
             let end = context.cluster.workloadLeases.last(where: { $0.uid == uid }), let cause = end.cause,
             end.stoppedAt.map({ $0 >= start.withoutFraction }) == true
         {
