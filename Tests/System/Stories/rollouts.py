@@ -260,6 +260,16 @@ class RolloutStory(Team):
         why = " ".join(self.interlock("why", task, check=False).split())
         require("can exceed the limit of 7" in why, why)
 
+    def partitioned_growth(self):
+        """Below its partition, a StatefulSet creates pods from the earlier template."""
+        item, spec = self.server("chat", 1, kind="StatefulSet", gpus=2), image(1)
+        spec["template"]["spec"]["containers"][0]["resources"] = {"limits": {"nvidia.com/gpu": "1"}}
+        spec["updateStrategy"] = {"rollingUpdate": {"partition": 3}}
+        self.admin.patch(item, {"spec": spec}, media="strategic-merge-patch+json")
+        until("it is observed", lambda: self.status(item)["observedGeneration"] == 2)
+        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""
         for item in self.server("chat", 2, grace=20), self.server("single", 1, grace=20):

@@ -36,8 +36,11 @@ extension WorkloadChange {
         let (old, new) = (most.before, most.after)
         if change.kind == .statefulSet {
             // It creates the added ordinals before it replaces the others.
-            return change.changesTemplate && new.pods > old.pods
+            let kept: Int =
+                change.changesTemplate && new.pods > old.pods
                 ? max(0, old.gpusOutside - new.gpusOutside(ofPods: old.pods)) : 0
+            let earlierPod: Int = max(largestPodGPUs, old.gpusOutside(ofPods: 1))
+            return kept + change.podsAddedBelowPartition * max(0, earlierPod - new.gpusOutside(ofPods: 1))
         }
         guard largestPodGPUs > new.gpusOutside(ofPods: 1), change.after?[path: "strategy", "type"] != "Recreate" else {
             return 0
@@ -70,11 +73,11 @@ extension WorkloadChange {
 }
 
 extension GateContext {
-    /// The GPUs outside of pools of each pod of a Deployment that is not terminating. They can differ during a rollout.
+    /// The GPUs outside of pools of each pod of a Deployment or a StatefulSet that is not terminating. They can differ during a rollout.
     func podGPUs(of id: WorkloadID, in namespace: String, _ pools: PoolRoom) -> [Int] {
         guard let objects = commitments.existing[namespace]?.workloads else { return [] }
         let own: [PodRecord] = objects.pods.values.filter {
-            $0.until == nil && $0.stopsWithin == nil && $0.owner.flatMap(objects.owner) == id
+            $0.until == nil && $0.stopsWithin == nil && [$0.owner, $0.owner.flatMap(objects.owner)].contains(id)
         }
         return Dictionary(grouping: own, by: \.template.set).flatMap { set, pods -> [Int] in
             Array(repeating: min(size(ofPod: set, in: namespace, pools).gpusOutside, 1 << 20), count: pods.count)

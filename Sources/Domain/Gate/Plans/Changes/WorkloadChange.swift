@@ -146,7 +146,8 @@ final class WorkloadChange: Sendable {
             startsPods && present?.hasPods == true ? context.commitments.existing[request.namespace]?.workloads : nil
         surplusPods = neighbors?.surplusPods(
             of: WorkloadID(change.kind, change.target), growingFrom: most.before.pods, to: most.after.pods)
-        let (id, isRolling) = (WorkloadID(change.kind, change.target), change.widenedRollout != nil)
+        let id = WorkloadID(change.kind, change.target)
+        let isRolling: Bool = change.widenedRollout != nil || change.podsAddedBelowPartition > 0
         largestPodGPUs =
             isRolling && present?.hasPods == true ? context.podGPUs(of: id, in: request.namespace, pools).max() ?? 0 : 0
         let crosses: Bool =

@@ -43,6 +43,15 @@ extension TargetChange {
         return progress.peak(scaledTo: mostPods(of: after)) <= present.peak(scaledTo: mostPods(of: before))
     }
 
+    /// The pods that it can add to a StatefulSet, and that get the template from before the rollout.
+    var podsAddedBelowPartition: Int {
+        guard kind == .statefulSet, operation != .delete, before != nil else { return 0 }
+        let (old, new) = (before?["replicas"].podCount ?? 1, after?["replicas"].podCount ?? 1)
+        guard new > old else { return 0 }
+        let present: Int = through == nil ? old : min(old, state.replicas ?? old)
+        return max(0, min(mostPods(of: after), RolloutStrategy(of: kind, after, replicas: new).partition) - present)
+    }
+
     private var existingPods: Int { RolloutProgress.pods(in: state.status) }
 
     private func mostPods(of spec: JSONValue?) -> Int {
