@@ -134,6 +134,48 @@ class ChartStory(ReleaseStory):
             require("web:leader" in self.interlock("why", task["metadata"]["name"]), "the request omits the hook")
             until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
 
+    def upgrade_beside(self, hook):
+        """Returns what the approver has read."""
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
+        self.save(self.web, self.hook, hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart, "--timeout", "60s")
+        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        return " ".join(self.interlock("why", task["metadata"]["name"], check=False).split())
+
+    def running_hook(self):
+        """Helm deletes the migration of an earlier command, which still runs."""
+        job = self.workload("Job", "migration", size=1, gpus=0)
+        job["metadata"]["annotations"] = {"helm.sh/hook": "pre-upgrade"}
+        self.save(self.web)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.admin.create(job)
+        until("it runs", lambda: self.status(job).get("ready"))
+        job["spec"]["completions"] = 0
+        why = self.upgrade_beside(job)
+        require("stops a running Job" in why, f"the approver did not see the loss: {why}")
+
+    def claim_hook(self, annotations):
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        rule = {"apiGroups": [""], "resources": ["persistentvolumeclaims"], "verbs": ["*"]}
+        self.admin.create(make("Role", "volumes", self.name, rules=[rule]))
+        subjects = [f"--user={self.name}", "--serviceaccount=interlock-system:interlock"]
+        run("kubectl", "create", "rolebinding", "volumes", "-n", self.name, "--role=volumes", *subjects)
+        return make("PersistentVolumeClaim", "data", self.name, {"annotations": annotations}, spec=spec)
+
+    def volume_hook(self):
+        claim = self.claim_hook({"helm.sh/hook": "pre-install,pre-upgrade"})
+        self.save(self.web, claim)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        why = self.upgrade_beside(claim)
+        require("deletes the volume data" in why, f"the approver did not see the loss: {why}")
+        self.refused(lambda: self.agent.delete(claim), "requires approval")
+
+    def scratch_hook(self):
+        self.save(self.web)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        annotations = {"helm.sh/hook": "pre-upgrade", "helm.sh/hook-delete-policy": "hook-succeeded"}
+        self.upgrade_beside(self.claim_hook(annotations))
+
     def twice_run_hook(self):
         """An approval covers both runs of a hook, but not those of the next upgrade."""
         self.hook["metadata"]["annotations"] = {

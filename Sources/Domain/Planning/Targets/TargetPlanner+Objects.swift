@@ -58,6 +58,12 @@ extension TargetPlanner {
         // The gate denies a protected kind, so do not read anything that it refers to. An opened Secret can restart pods.
         let isOpenedSecret: Bool = change.kind == .secret && source.policies.opens(protected: .secret)
         guard ProtectedKinds.reason(change.kind) == nil || isOpenedSecret else { return [change] }
+        if source.policies.mayReplaceWork(change), ObjectName.isPossible(write.target.name),
+            let earlier = try source.object(write.target), earlier.isHelmHook, !PodView(earlier).isBeingDeleted
+        {
+            let deletion: TargetChange = ObjectWrite(deleting: earlier).change(named: name + "/earlier")
+            change = source.policies.hook(change, after: try source.described(deletion, isForApproval: isForApproval))
+        }
         return [try source.described(change, isForApproval: isForApproval)] + (try indirectChanges(of: change))
     }
 

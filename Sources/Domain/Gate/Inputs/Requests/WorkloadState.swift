@@ -37,6 +37,8 @@ package struct WorkloadState: Sendable, Hashable {
     var otherStops: [PodStop] = []
     /// For a recorded change, instead of its status and its neighbors.
     var knownEffects: KnownEffects?
+    /// For a hook: the effects of deleting the earlier one with its name, which Helm does first.
+    var replacementEffects: [FoundEffect] = []
     var createdAt: Timestamp?
     /// For a direct creation: the UID that the API server has given the object.
     package var newUID: String?

@@ -39,6 +39,7 @@ struct EffectSearch {
             if change.kind == .secret { searchReloads() }
             return
         }
+        found = change.state.replacementEffects
         if change.before != nil { searchExisting() }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
@@ -159,6 +160,18 @@ extension PolicySet {
     package func deletesVolume(_ change: TargetChange) -> Bool {
         change.kind != .configMap
             && EffectSearch(DecodedChange(change), under: self).found.contains { $0.effect.type == .dataLost }
+    }
+
+    /// Whether it creates a hook whose predecessor can have pods or data. Other objects are back a moment later.
+    package func mayReplaceWork(_ change: TargetChange) -> Bool {
+        change.createsHook && (change.kind == .claim || workloadKinds[change.kind]?.isFree == false)
+    }
+
+    /// The creation of a hook, with what is lost when the earlier one is deleted.
+    package func hook(_ creation: TargetChange, after deletion: TargetChange) -> TargetChange {
+        var hook: TargetChange = creation
+        hook.state.replacementEffects = EffectSearch(DecodedChange(deletion), under: self).found
+        return hook
     }
 
     /// Whether the change that takes a creation or an update back deletes a volume.

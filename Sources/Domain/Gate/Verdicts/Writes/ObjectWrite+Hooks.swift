@@ -31,3 +31,15 @@ extension ObjectWrite {
         return ObjectWrite(verb, renamed, stored: stored, after: after)
     }
 }
+
+extension PlanStatus {
+    /// Whether the approver of a hook has read that Helm deletes this volume: the earlier one, or the new one after its run.
+    package func showsDeletion(ofHook write: ObjectWrite, in step: StepStatus, hasFailed: Bool) -> Bool {
+        guard write.target.kind == .claim else { return false }
+        let showsLoss: Bool = changes.contains { $0.name == step.name && $0.effects.contains { $0.type == .dataLost } }
+        guard step.attempts > 0 else { return showsLoss }
+        let policy: String =
+            write.stored?[path: "metadata", "annotations", "helm.sh/hook-delete-policy"]?.stringValue ?? ""
+        return policy.contains("hook-succeeded") || (hasFailed && (showsLoss || policy.contains("hook-failed")))
+    }
+}

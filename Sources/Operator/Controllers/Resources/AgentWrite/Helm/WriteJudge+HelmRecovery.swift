@@ -88,14 +88,18 @@ extension WriteJudge {
                 change, beyond: [admitted.startingReplicas, requested.replicas, shownSize])
             let showsLoss: Bool =
                 isRestored && !harmsAddedReplicas && shown?.effects.contains { $0.type == .dataLost } == true
-            if deletesVolume, scaler == nil, !showsLoss {
-                return objectives.contains(task.spec.objective) && requested.name.hasPrefix(HelmRollback.volumePrefix)
+            let hasFailed: Bool = objectives.contains(task.spec.objective)
+            let showsHookLoss: Bool =
+                requested.createsHook
+                && task.status.plan?.showsDeletion(ofHook: part, in: step, hasFailed: hasFailed) == true
+            if deletesVolume, scaler == nil, !showsLoss, !showsHookLoss {
+                return hasFailed && requested.name.hasPrefix(HelmRollback.volumePrefix)
                     && step.attempts > 0 && part.reverses(requested, admitted: admitted)
             }
             if requested.createsHook, deletesHook { return true }
             let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
-            guard objectives.contains(task.spec.objective) else { return false }
+            guard hasFailed else { return false }
             let ignoresScale: Bool =
                 change.mostReplicas != nil || scaler != nil || !harmsAddedReplicas
             return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
