@@ -134,12 +134,15 @@ class ChartStory(ReleaseStory):
             require("web:leader" in self.interlock("why", task["metadata"]["name"]), "the request omits the hook")
             until("the request has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded")
 
+    def tasks(self):
+        return self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+
     def upgrade_beside(self, hook):
         """Returns what the approver has read."""
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
         self.save(self.web, self.hook, hook)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart, "--timeout", "60s")
-        (task,) = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
+        (task,) = self.tasks()
         return " ".join(self.interlock("why", task["metadata"]["name"], check=False).split())
 
     def running_hook(self):
@@ -175,6 +178,38 @@ class ChartStory(ReleaseStory):
         run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
         annotations = {"helm.sh/hook": "pre-upgrade", "helm.sh/hook-delete-policy": "hook-succeeded"}
         self.upgrade_beside(self.claim_hook(annotations))
+
+    def new_hook(self, tag="2", result="STATUS: deployed"):
+        """An ordinary object becomes a hook, so Helm deletes it and creates it again."""
+        self.save(self.web, make("ServiceAccount", "hook", self.name))
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] = f"example.com/model:{tag}"
+        self.save(self.web, self.hook)
+        self.expect(result, "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        require(len(self.tasks()) == 1, "the upgrade has made a second request")
+
+    def failed_new_hook(self):
+        self.new_hook("2-bad", "has been rolled back")
+        require(not self.admin.get(self.hook)["metadata"]["annotations"].get("helm.sh/hook"), "it is still a hook")
+
+    def uninstall_hook(self):
+        """One hook runs both before and after the deletions."""
+        self.hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-delete,post-delete"}
+        self.save(self.web, self.hook)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.helm("uninstall", "web")
+        for task in self.tasks():
+            self.admit(task)
+        text = self.helm("uninstall", "web")
+        require('release "web" uninstalled' in text and len(self.tasks()) == 2, f"helm uninstall: {text}")
+
+    def adopted_volumes(self):
+        """A smaller StatefulSet deletes the volumes of the pods that it adopts."""
+        server, _ = self.autoscaled_set(2)
+        self.admin.create(server | {"spec": server["spec"] | {"replicas": 2}})
+        until("its pods are ready", lambda: self.status(server).get("readyReplicas") == 2)
+        run("kubectl", "delete", "statefulset/db", "-n", self.name, "--cascade=orphan")
+        self.refused(lambda: self.agent.create(server), "deletes the volume data-db-1")
 
     def twice_run_hook(self):
         """An approval covers both runs of a hook, but not those of the next upgrade."""

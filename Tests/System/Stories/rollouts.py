@@ -270,6 +270,19 @@ class RolloutStory(Team):
         self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
         patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
 
+    def adopted_pods(self):
+        """A new workload stops the pods that its predecessor has left, as a change of that one would have."""
+        single, several = self.server("db", 1, kind="StatefulSet", gpus=0), self.server("chat", 3, gpus=0)
+        spec = {"minAvailable": 2, "selector": {"matchLabels": {"role": "chat"}}}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+        run("kubectl", "delete", "statefulset/db", "deployment/chat", "-n", self.name, "--cascade=orphan")
+        broken = self.workload("StatefulSet", "db", 1, 0)
+        broken["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.refused(lambda: self.agent.create(broken), "its only ready pod")
+        self.refused(lambda: self.agent.create(several | {"spec": several["spec"] | {"replicas": 1}}), "requires 2")
+        for item in single, several:
+            patiently(lambda item=item: self.agent.create(item))
+
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""
         for item in self.server("chat", 2, grace=20), self.server("single", 1, grace=20):

@@ -112,10 +112,13 @@ package struct HaltReport {
     }
 
     private func applying(_ situation: HaltSituation) -> String {
-        switch situation.applying {
+        // The count includes the tasks that a narrower policy does not match.
+        let scope: String =
+            situation.policy?.spec.match ?? PolicyMatch() == PolicyMatch() ? "" : " in the whole cluster"
+        return switch situation.applying {
         case nil, 0?: ""
-        case 1?: " (1 task is in progress)"
-        case let count?: " (\(count) tasks are in progress)"
+        case 1?: " (1 task is in progress\(scope))"
+        case let count?: " (\(count) tasks are in progress\(scope))"
         }
     }
 }

@@ -224,13 +224,18 @@ extension TargetChange: NamedChange {
             WrittenContent.hookAnnotation] != nil
     }
 
-    /// A request can create a hook twice, because an upgrade and its rollback each have their own version of it.
     var createsHook: Bool { direct?.verb == .create && isHelmHook }
+
+    /// Whether it creates a hook whose name an earlier change of the request has too. An upgrade and its rollback each have their
+    /// own version of a hook, and an ordinary object is deleted to become one.
+    func createsHook(after other: TargetChange) -> Bool {
+        createsHook && (other.createsHook || other.operation == .delete)
+    }
 
     /// Whether it creates a hook that one Helm command runs both before and after its other writes.
     package var createsHookTwice: Bool {
         guard createsHook, let events = state.annotations[WrittenContent.hookAnnotation] else { return false }
-        return ["install", "upgrade", "rollback"].contains {
+        return ["install", "upgrade", "rollback", "delete"].contains {
             events.contains("pre-" + $0) && events.contains("post-" + $0)
         }
     }

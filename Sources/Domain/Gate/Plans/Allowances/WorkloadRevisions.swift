@@ -17,12 +17,13 @@ package struct WorkloadRevisions: Sendable {
             : ResourceKind(group: "apps", version: "v1", kind: "ControllerRevision", plural: "controllerrevisions")
     }
 
-    /// - Parameter objects: ReplicaSets or ControllerRevisions, of any owner.
-    package init(_ objects: [JSONValue], ownedBy uid: String) {
+    /// - Parameters:
+    ///   - objects: ReplicaSets or ControllerRevisions, of any owner.
+    ///   - uid: nil for those without an owner.
+    package init(_ objects: [JSONValue], ownedBy uid: String?) {
         let revisions = objects.compactMap { object -> Revision? in
-            let owners = object[path: "metadata", "ownerReferences"]?.arrayValue ?? []
             let annotation = object[path: "metadata", "annotations", "deployment.kubernetes.io/revision"]?.stringValue
-            guard owners.contains(where: { $0["controller"] == true && $0["uid"] == .string(uid) }),
+            guard PodView(object).controller?.uid == uid,
                 let number = object["revision"]?.integerValue ?? annotation.flatMap({ Int64($0) }),
                 var template = (object["data"] ?? object)[path: "spec", "template"]
             else { return nil }

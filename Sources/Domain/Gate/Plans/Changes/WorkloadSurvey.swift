@@ -82,7 +82,7 @@ struct WorkloadSurvey: Sendable {
             let same = groups.firstIndex { places in
                 let other = request.changes[places[0]]
                 return other.kind == change.kind && other.target == change.target && other.operation != .run
-                    && change.operation != .run && !(other.createsHook && change.createsHook)
+                    && change.operation != .run && !change.createsHook(after: other)
                     && request.defers(other) == request.defers(change)
             }
             guard let same else {

@@ -4,9 +4,9 @@ import KubeCore
 
 extension EffectSearch {
     /// Kubernetes deletes the claims of a StatefulSet's pods if its retention policy says so.
-    mutating func searchClaims() {
+    mutating func searchClaims(from before: JSONValue?) {
         if change.kind == .claim, isDeletion { return add(.dataLost, "deletes the volume \(change.target)") }
-        guard change.kind == .statefulSet, let before = change.before else { return }
+        guard change.kind == .statefulSet, let before else { return }
         let policy: JSONValue? = (isDeletion ? before : change.after)?["persistentVolumeClaimRetentionPolicy"]
         guard policy?[isDeletion ? "whenDeleted" : "whenScaled"] == "Delete" else { return }
         func ordinals(_ spec: JSONValue?, replicas: Int?) -> Range<Int> {

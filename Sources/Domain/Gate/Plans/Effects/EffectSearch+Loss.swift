@@ -155,6 +155,7 @@ extension EffectSearch {
     /// Whether a pod is the target of the change, or belongs to it.
     func isOfTarget(_ pod: PodView) -> Bool {
         if change.kind == .pod { return pod.uid == change.targetUID }
+        if change.adoptionQuery != nil { return change.after?["selector"].selects(pod.labels) == true }
         // The owners of an operator's pods are unknown, so they are recognized by the labels of its template.
         guard change.revisionQuery != nil else {
             return PodView.template(in: change.before).labels.allSatisfy { pod.label($0.key) == $0.value }

@@ -40,7 +40,7 @@ struct EffectSearch {
             return
         }
         found = change.state.replacementEffects
-        if change.before != nil { searchExisting() }
+        if change.before != nil { searchExisting() } else { searchAdoption() }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
             add(.unknown, "has unknown effects together with another write that stops pods")
@@ -55,7 +55,7 @@ struct EffectSearch {
     }
 
     private mutating func searchExisting() {
-        searchClaims()
+        searchClaims(from: change.before)
         guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
         guard change.through == nil else { return kinds.mayRunPods(change.kind) ? searchWorkload() : () }
         switch change.kind {
@@ -205,6 +205,7 @@ extension PolicySet {
 
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
-        change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
+        if let query = change.adoptionQuery, change.state.neighbors.answers[query] == nil { return [query] }
+        return change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
     }
 }

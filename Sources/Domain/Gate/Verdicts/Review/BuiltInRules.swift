@@ -137,7 +137,7 @@ enum BuiltInRules {
             // The second change would be planned and priced as if the first did not exist.
             if let other = targets.updateValue(change, forKey: "\(change.change.kind.name) \(change.change.target)")?
                 .change,
-                !(other.createsHook && change.change.createsHook), !change.change.isOnlyInRollback
+                !change.change.createsHook(after: other), !change.change.isOnlyInRollback
             {
                 problems.append(
                     (.targetChangedTwice(target: change.title, first: other.name, second: name), change.change.stepName)

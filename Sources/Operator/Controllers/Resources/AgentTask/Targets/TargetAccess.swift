@@ -60,7 +60,7 @@ struct TargetAccess: Sendable {
         let key = ObjectKey(namespace: kind.isNamespaced ? task.namespace : "", name: name ?? target.name)
         let live: JSONValue? = try await context.client.get(ResourceReference(kind: kind, key: key))
         // Before the attempt, which has the name, such an object is an earlier one that Helm deletes first.
-        return name == nil && (write.createsInRollback || (live?.isHelmHook == true && write.createsHook)) ? nil : live
+        return name == nil && (write.createsInRollback || write.createsHook) ? nil : live
     }
 
     var workloads: WorkloadReader { WorkloadReader(context, in: task.namespace) }

@@ -143,7 +143,14 @@ struct HelmPlanner: Sendable {
     private func creation(of manifest: JSONValue) async throws -> ObjectWrite? {
         guard case .found(let reference, let live) = try await place(of: manifest) else { return nil }
         if live == nil, manifest.generatedName == nil { return try await write(of: manifest, after: nil) }
-        if manifest.isHelmHook, live?.isHelmHook == false { return nil }
+        let isDeleted: Bool = steps.contains {
+            if case .delete(let old) = $0 {
+                ChangeTarget(ofManifest: old) == ChangeTarget(ofManifest: manifest)
+            } else {
+                false
+            }
+        }
+        if manifest.isHelmHook, live?.isHelmHook == false, !isDeleted { return nil }
         if ProtectedKinds.isOpenable(ChangeTarget(ofManifest: manifest).kind) {
             return ObjectWrite(from: nil, to: Self.stored(manifest))
         }

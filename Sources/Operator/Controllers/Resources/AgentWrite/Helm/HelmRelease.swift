@@ -87,7 +87,10 @@ struct HelmRelease: Sendable {
 
     /// The hooks that a command has yet to run when it writes its record.
     func hookDocuments(of command: Command) -> [HelmDocument] {
-        hookDocuments(for: command == .uninstall ? ["post-delete"] : ["pre-", "post-"].map { $0 + command.word })
+        guard command == .uninstall else { return hookDocuments(for: ["pre-", "post-"].map { $0 + command.word }) }
+        // An uninstall writes its record again after the first run of a hook. The approval of that run covers the second.
+        let earlier: [HelmDocument] = hookDocuments(for: ["pre-delete"])
+        return hookDocuments(for: ["post-delete"]).filter { !earlier.contains($0) }
     }
 
     func hookDocuments(for phases: [String]) -> [HelmDocument] {

@@ -57,9 +57,9 @@ enum HelmStep: Sendable {
             guard changed.count <= maximumChanged else { throw HelmGap.tooManyObjects }
         }
         let kept = Set(new.map(name))
-        changed += old.filter { !kept.contains(name(of: $0)) }.map(delete)
-        // A task has only one write for each object.
+        // A task has only one write for each object, unless that is deleted and returns as a hook.
         var planned = Set((changed + unchanged).map { name(of: $0.manifest) })
+        changed += old.filter { !kept.contains(name(of: $0)) }.map(delete)
         changed += try parser.objects(in: hooks).filter {
             $0.generatedName != nil || planned.insert(name(of: $0)).inserted
         }.map(hook)

@@ -202,7 +202,8 @@ extension WriteJudge {
             // Helm ignores the refusal of this record and prints none, but it does print warnings.
             verdict.repeatsAsWarnings = true
             context.recentRequests.stop(
-                deletionsOf: writes.map(\.target), by: record.review.user, in: record.namespace,
+                deletionsOf: writes.filter { $0.verb == .delete }.map(\.target), by: record.review.user,
+                in: record.namespace,
                 because: verdict.task.map { "it is part of AgentTask \($0), which is pending approval" }
                     ?? verdict.reason,
                 at: context.now())

@@ -71,7 +71,8 @@ extension WriteJudge {
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase) || task.status.hasFailedHalfway,
                 task.status.observedGeneration == task.metadata.generation,
-                let requested = task.write(to: target) ?? task.hook(deletedBy: part) ?? scaler,
+                let requested = task.write(to: target, asHook: deletesHook || change.isHelmHook) ?? task.hook(
+                    deletedBy: part) ?? scaler,
                 let admitted = task.admitted(requested),
                 let step = task.status.steps.first(where: { $0.name == requested.name }),
                 let start = step.startedAt ?? task.status.admission?.at,
@@ -129,8 +130,10 @@ extension WriteJudge {
 }
 
 extension AgentTask {
-    fileprivate func write(to target: ChangeTarget) -> RequestedWrite? {
-        spec.writes.first { $0.target.isSameObject(as: target) }
+    /// An ordinary object that becomes a hook has two writes.
+    fileprivate func write(to target: ChangeTarget, asHook: Bool) -> RequestedWrite? {
+        let all: [RequestedWrite] = spec.writes.filter { $0.target.isSameObject(as: target) }
+        return all.first { asHook && $0.createsHook } ?? all.first
     }
 
     fileprivate func scaler(undoneBy scale: TargetChange) -> RequestedWrite? {
