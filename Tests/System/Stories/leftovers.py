@@ -184,6 +184,7 @@ class LeftoverStory(GrantStory):
         end = time.time() + self.length
         self.expect_leases(1)
         self.write(lambda: self.agent.patch(self.work, {"spec": {"replicas": 4}}, "/scale"))
+        until("the observer has seen all pods", lambda: self.pods() == 4)
         self.length, self.lasting = 5, 2
         self.refused(lambda: peer.patch(self.work, self.leased({"metadata": {}})), "a shorter lease")
         self.expect_gone(end + self.world.downtime(since=end - 60))
