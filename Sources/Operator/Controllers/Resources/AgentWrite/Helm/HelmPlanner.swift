@@ -87,7 +87,8 @@ struct HelmPlanner: Sendable {
             // Also if it is gone already, like a Job after its time to live.
             case .delete(let manifest): return manifest.isKeptByHelm ? nil : try await creation(inRollback: manifest)
             // Also if the command only adopts the object.
-            case .apply(let manifest, nil): return try await deletion(of: manifest)
+            case .apply(let manifest, nil):
+                return try await deletion(of: manifest) { manifest.isKeptByHelm || $0.isKeptByHelm }
             case .apply(let manifest, let earlier?):
                 // A plan has no values of a Secret, so it could not show how they differ.
                 guard earlier != manifest, manifest["kind"] != "Secret" else { return nil }
@@ -134,7 +135,9 @@ struct HelmPlanner: Sendable {
     private func write(for step: HelmStep) async throws -> ObjectWrite? {
         switch step {
         case .apply(let manifest, let earlier): try await write(of: manifest, after: earlier)
-        case .delete(let manifest): try await deletion(of: manifest)
+        // An uninstall reads what to keep from the manifest, and an upgrade from the object.
+        case .delete(let manifest):
+            try await deletion(of: manifest) { (command == .uninstall ? manifest : $0).isKeptByHelm }
         case .hook(let manifest): try await creation(of: manifest)
         }
     }
@@ -255,14 +258,14 @@ struct HelmPlanner: Sendable {
         }
     }
 
-    private func deletion(of manifest: JSONValue) async throws -> ObjectWrite? {
+    private func deletion(of manifest: JSONValue, unless isKept: (JSONValue) -> Bool) async throws -> ObjectWrite? {
         let live: JSONValue?
         switch try await place(of: manifest) {
         case .outside: return nil
         case .closed: live = Self.stored(manifest)
         case .found(_, let found): live = found
         }
-        return manifest.isKeptByHelm || live?.isKeptByHelm == true ? nil : live.map { ObjectWrite(deleting: $0) }
+        return live.flatMap { isKept($0) ? nil : ObjectWrite(deleting: $0) }
     }
 
     /// A Secret, service account, Role or RoleBinding with what the API server adds to it, and without what it drops.
