@@ -205,11 +205,22 @@ class ChartStory(ReleaseStory):
 
     def adopted_volumes(self):
         """A smaller StatefulSet deletes the volumes of the pods that it adopts."""
-        server, _ = self.autoscaled_set(2)
+        server, scaler = self.autoscaled_set(2)
         self.admin.create(server | {"spec": server["spec"] | {"replicas": 2}})
         until("its pods are ready", lambda: self.status(server).get("readyReplicas") == 2)
         run("kubectl", "delete", "statefulset/db", "-n", self.name, "--cascade=orphan")
         self.refused(lambda: self.agent.create(server), "deletes the volume data-db-1")
+        self.admin.create(scaler | {"spec": scaler["spec"] | {"minReplicas": 1}})
+        server["spec"]["replicas"] = 2
+        self.refused(lambda: self.agent.create(server), "can delete the volume data-db-1")
+
+    def kept_object(self):
+        """An uninstall also deletes an object that has the annotation to keep it only in the cluster."""
+        account = make("ServiceAccount", "hook", self.name)
+        self.save(self.web, account)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        self.admin.patch(account, {"metadata": {"annotations": {"helm.sh/resource-policy": "keep"}}})
+        self.expect('release "web" uninstalled', "uninstall", "web")
 
     def twice_run_hook(self):
         """An approval covers both runs of a hook, but not those of the next upgrade."""

@@ -268,7 +268,7 @@ class RolloutStory(Team):
         self.admin.patch(item, {"spec": spec}, media="strategic-merge-patch+json")
         until("it is observed", lambda: self.status(item)["observedGeneration"] == 2)
         self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
-        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}), "more GPUs than this plan counts")
 
     def adopted_pods(self):
         """A new workload stops the pods that its predecessor has left, as a change of that one would have."""
@@ -280,8 +280,18 @@ class RolloutStory(Team):
         broken["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.refused(lambda: self.agent.create(broken), "its only ready pod")
         self.refused(lambda: self.agent.create(several | {"spec": several["spec"] | {"replicas": 1}}), "requires 2")
-        for item in single, several:
-            patiently(lambda item=item: self.agent.create(item))
+        self.refused(lambda: self.agent.create(single), "adopts 1 ready pod")
+        self.write(lambda: self.agent.create(single))
+        until("it has its pod", lambda: self.status(single).get("readyReplicas") == 1)
+        self.refused(lambda: self.agent.delete(single), "its only ready pod")
+
+    def adopted_range(self):
+        """An autoscaler that was added between the two workloads shrinks the second."""
+        item, spec = self.server("chat", 3, gpus=0), {"minAvailable": 2, "selector": {"matchLabels": {"role": "chat"}}}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+        run("kubectl", "delete", "deployment/chat", "-n", self.name, "--cascade=orphan")
+        self.admin.create(self.scaler_of("chat", 1))
+        self.refused(lambda: self.agent.create(item), "requires 2 at the minimum of its autoscaler")
 
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""

@@ -103,6 +103,8 @@ struct OwnChanges {
     /// What to remember about the change; nil if nothing can revert it.
     var record: History.Step? {
         guard change.through == nil, change.operation != .delete, change.direct?.verb != .connect else { return nil }
+        // The pods that a new workload adopts are not its creator's to stop.
+        if decoded.adoptsPods { return nil }
         // An object has no UID yet when its task is admitted.
         guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
         // To revert an undo would repeat the change, perhaps one that was approved only once.

@@ -71,6 +71,14 @@ package struct WorkloadRevisions: Sendable {
         Set(all.filter { Self.paths(from: $0.template, to: template).isEmpty }.map(\.name))
     }
 
+    /// Whether the pods of one of these revisions request more of a device than those of a spec.
+    func needMoreDevices(_ names: Set<String>, than spec: JSONValue?) -> Bool {
+        let wanted: [String: Int] = PodDevices(pod: PodView.template(in: spec).spec).resources
+        return all.filter { names.contains($0.name) }.contains { revision in
+            PodDevices(pod: revision.template["spec"] ?? [:]).resources.contains { $0.value > wanted[$0.key] ?? 0 }
+        }
+    }
+
     package func isPrevious(_ template: JSONValue) -> Bool { previous.map { Self.areAlike($0, template) } ?? false }
 
     /// Whether a template is the last one that was ready, while the present one is not.

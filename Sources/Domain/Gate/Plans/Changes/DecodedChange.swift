@@ -120,6 +120,8 @@ final class DecodedChange: @unchecked Sendable {
         }
     }
 
+    var adoptsPods: Bool { change.adoptionQuery != nil && found.contains { $0.effect.type == .workLost } }
+
     /// Comes after the estimates of all changes, because a ceiling limits their sum.
     func apply(_ review: AllowanceReview) {
         allowances = review

@@ -1,6 +1,7 @@
 import InterlockAPI
 import JSON
 import KubeCore
+import Text
 
 extension EffectSearch {
     /// A new workload adopts the pods that a deletion with `--cascade=orphan` has left, and then treats them like its own.
@@ -21,18 +22,29 @@ extension EffectSearch {
             }
         }
         guard let highest = adopted.map(\.ordinal).max() else { return }
-        let first: Int = change.after?[path: "ordinals", "start"].podCount ?? 0
-        searchClaims(from: change.after?.merging(patch: ["replicas": (highest + 1 - first).json]))
         let pods: [PodTurnover.Pod] = adopted.map(PodTurnover.Pod.init)
         let replicas: Int = change.after?["replicas"].podCount ?? (change.kind == .daemonSet ? pods.count : 1)
+        // An autoscaler that has outlasted the earlier workload scales the new one.
+        let scaler = autoscalers().first { $0.kind == change.kind.name && $0.name == change.target }
+        let least: Int = min(replicas, scaler?.range.lowerBound ?? .max)
+        let first: Int = change.after?[path: "ordinals", "start"].podCount ?? 0
+        searchClaims(
+            from: change.after?.merging(patch: [
+                "replicas": max(least < replicas ? replicas : 0, highest + 1 - first).json
+            ]),
+            downTo: least < replicas ? least : nil)
         let current: Set<String> = WorkloadRevisions(revisions, ownedBy: nil).names(with: change.after?["template"])
-        let isRollout: Bool = replicas > 0 && pods.contains { !current.contains($0.revision) }
+        let isRollout: Bool = least > 0 && pods.contains { !current.contains($0.revision) }
+        let ready: Int = pods.count(where: \.isReady)
         judge(
             PodLoss(
                 cause: isRollout ? .rollout : .fewerReplicas, kind: change.kind, pods: pods,
-                turnover: PodTurnover(
-                    of: pods, to: change.after, of: change.kind, replicas: replicas, current: current),
-                baseline: PodTurnover(stopping: [], remaining: pods.count(where: \.isReady)), replicas: replicas))
+                turnover: PodTurnover(of: pods, to: change.after, of: change.kind, replicas: least, current: current),
+                baseline: PodTurnover(stopping: [], remaining: ready), replicas: least, isCertain: least == replicas))
+        // The nodes of a DaemonSet are unknown here, and until the new workload has a status, its next change shows no pods.
+        if ready > 0, !found.contains(where: { $0.effect.type == .workLost }) {
+            add(.workLost, "adopts \(NumberText.count(ready, "ready pod")) of an earlier workload, which it can stop")
+        }
     }
 }
 

@@ -4,7 +4,9 @@ import KubeCore
 
 extension EffectSearch {
     /// Kubernetes deletes the claims of a StatefulSet's pods if its retention policy says so.
-    mutating func searchClaims(from before: JSONValue?) {
+    ///
+    /// - Parameter least: for a new StatefulSet, the minimum of its autoscaler.
+    mutating func searchClaims(from before: JSONValue?, downTo least: Int? = nil) {
         if change.kind == .claim, isDeletion { return add(.dataLost, "deletes the volume \(change.target)") }
         guard change.kind == .statefulSet, let before else { return }
         let policy: JSONValue? = (isDeletion ? before : change.after)?["persistentVolumeClaimRetentionPolicy"]
@@ -18,7 +20,8 @@ extension EffectSearch {
         let isScaled: Bool = change.through != nil
         if isScaled, change.state.minReplicasAfter == nil { return }
         let old = ordinals(before, replicas: isScaled ? change.state.minReplicasBefore : nil)
-        let new = isDeletion ? 0..<0 : ordinals(change.after, replicas: isScaled ? change.state.minReplicasAfter : nil)
+        let new =
+            isDeletion ? 0..<0 : ordinals(change.after, replicas: isScaled ? change.state.minReplicasAfter : least)
         let templates: [String] = (before["volumeClaimTemplates"]?.arrayValue ?? []).map(Self.name)
         // A lower maximum removes the pods above it at once.
         let most: Int = ordinals(change.after, replicas: nil).count
@@ -31,7 +34,8 @@ extension EffectSearch {
             templates.map { "\($0)-\(change.target)-\(ordinal)" }
         }
         guard !claims.isEmpty else { return }
-        let verb: String = isScaled && lost != certain ? "can delete" : "deletes"
+        let isPossible: Bool = (isScaled && lost != certain) || least != nil || change.isOrphaning
+        let verb: String = isPossible ? "can delete" : "deletes"
         add(.dataLost, "\(verb) the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))")
     }
 

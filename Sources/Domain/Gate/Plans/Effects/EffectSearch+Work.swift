@@ -128,6 +128,7 @@ extension EffectSearch {
             if losses(of: assumed, under: nil).contains(where: { outage(in: $0) != nil }) { _ = status() }
             return
         }
+        searchLargerPods(among: live.pods)
         guard live.ready > 0 else { return }
         let earlier: Int = found.count
         let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
@@ -142,6 +143,16 @@ extension EffectSearch {
         for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
+    }
+
+    /// The size and the price of a change are those of its template, but a paused or partitioned rollout keeps adding earlier ones.
+    private mutating func searchLargerPods(among pods: [PodTurnover.Pod]) {
+        let grows: Bool = change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? .max
+        let names: Set<String> = Set(pods.map(\.revision)).subtracting([""])
+        guard (grows && change.after?["paused"] == true) || change.podsAddedBelowPartition > 0, !names.isEmpty,
+            revisions().needMoreDevices(names, than: change.after)
+        else { return }
+        add(.unknown, "can add pods from an earlier template, which have more GPUs than this plan counts")
     }
 
     /// What the change does at the size that the workload gets, and then at the least that its autoscaler can choose.
