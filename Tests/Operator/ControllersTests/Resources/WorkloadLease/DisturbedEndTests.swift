@@ -112,7 +112,7 @@ struct DisturbedEndTests {
             try await stage.edit(annotated(InterlockKey.keep, "true"), of: names[0])
             try await stage.pass(minutes: 10)
             try await stage.expectLease(of: names[0], to: "is given up") { $0.isForeign == true }
-            try await stage.pass(minutes: 70)
+            try await stage.passEnd(of: Array(names.dropFirst()), noticedAfter: 40)
             for name in names {
                 try await stage.expectSpec(of: name, WriteStage.deployment, "replicas", name == names[0] ? 1 : 0)
             }

@@ -58,7 +58,7 @@ struct WorkloadLeaseTests {
         try await WriteStage.run(policy: Self.allows) { stage in
             try await Self.started(stage)
             try await stage.write(["metadata": ["annotations": .object([InterlockKey.lease: .null])]])
-            try await stage.pass(minutes: 80)
+            try await stage.passEnd(of: ["chat"])
             try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
         }
     }
@@ -71,7 +71,7 @@ struct WorkloadLeaseTests {
                 Self.allows(&$0)
                 $0.halt = true
             }
-            try await stage.pass(minutes: 80)
+            try await stage.passEnd(of: ["chat"])
             try await stage.expectLease(of: "chat", to: "waits") { $0.message?.contains("halt") == true }
             #expect(try await stage.spec(of: "chat")?["replicas"] == 3)
             try await stage.policy(Self.allows)
@@ -120,7 +120,7 @@ struct WorkloadLeaseTests {
             try await stage.state("[lease=1h]", on: task)
             #expect(try await stage.tasks().first?.status.plan?.cost?.worstCase != nil)
             #expect(try await stage.write(WriteStage.replicas(4)))
-            try await stage.pass(minutes: 80)
+            try await stage.passEnd(of: ["chat"])
             try await stage.expectSpec(of: "chat", WriteStage.deployment, "replicas", 2)
         }
     }

@@ -93,6 +93,14 @@ extension WriteStage {
         }
     }
 
+    /// Lets the time pass until some leases have their notice, and then 30 minutes more. The clock can outrun the controller, and
+    /// a late notice moves the end.
+    func passEnd(of names: [String], noticedAfter minutes: Int = 55) async throws {
+        try await pass(minutes: minutes)
+        for name in names { try await expectLease(of: name, to: "is announced") { $0.noticeAt != nil } }
+        try await pass(minutes: 30)
+    }
+
     func expectSpec(of name: String, _ kind: ResourceKind = deployment, _ field: String, _ value: JSONValue)
         async throws
     {
