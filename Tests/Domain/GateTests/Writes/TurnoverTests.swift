@@ -101,6 +101,20 @@ struct TurnoverTests {
     private let new = Live.template("new")
     private let recreate: JSONValue = ["strategy": ["type": "Recreate"]]
 
+    @Test("pods count before the status of their new Deployment shows them", arguments: [false, true])
+    func lateStatus(isObserved: Bool) throws {
+        let pods = Array(repeating: "old", count: 5)
+        var stopped = try Live("Deployment", pods: pods, ["strategy": ["type": "Recreate"]])
+        var surging = try Live("Deployment", pods: pods, gpus: 1, policy: "bounds: {maxGPUs: 5}")
+        for index in pods.indices { surging.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
+        let current = surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code)
+        let status: JSONValue = isObserved ? ["observedGeneration": 1] : [:]
+        (stopped.object["status"], surging.object["status"]) = (status, status)
+        #expect(stopped.assess(Live.template("bad")).verdict.decision == .requireApproval)
+        #expect(current.contains("SurgeExceedsGPUs"))
+        #expect(surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code) == current)
+    }
+
     @Test(
         "only a Deployment starts a replacement before it stops its only pod",
         arguments: ["Deployment", "StatefulSet", "DaemonSet"])

@@ -157,7 +157,9 @@ extension EffectSearch {
         let isSettled: Bool =
             change.kind == .deployment && change.state.isStatusCurrent
             && ["replicas", "updatedReplicas"].allSatisfy { status[$0].podCount == ready }
-        guard !isSettled, status["observedGeneration"] != nil, let query = change.revisionQuery else {
+        // The pods of a new workload can be ready before a busy controller has written its first status.
+        let isInCluster: Bool = status["observedGeneration"] != nil || (ready == 0 && change.targetUID != nil)
+        guard !isSettled, isInCluster, let query = change.revisionQuery else {
             return LivePods(ready: ready, of: change)
         }
         let found: [PodView] = pods(labelled: query.labels).filter(isOfTarget)

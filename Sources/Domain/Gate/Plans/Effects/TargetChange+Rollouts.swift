@@ -25,7 +25,7 @@ extension TargetChange {
             || mostPods(of: after) > mostPods(of: before)
         guard isStarted || isWider,
             var progress = RolloutProgress(
-                of: kind, after, status: state.status, replicas: replicas,
+                of: kind, after, status: statusWithLivePods, replicas: replicas,
                 isStatusCurrent: state.isStatusCurrent && !changesTemplate)
         else { return nil }
         // A Deployment also gives added replicas to its old ReplicaSets.
@@ -50,6 +50,16 @@ extension TargetChange {
         guard new > old else { return 0 }
         let present: Int = through == nil ? old : min(old, state.replicas ?? old)
         return max(0, min(mostPods(of: after), RolloutStrategy(of: kind, after, replicas: new).partition) - present)
+    }
+
+    /// The status of a new Deployment can lack pods that already run.
+    private var statusWithLivePods: JSONValue? {
+        guard kind == .deployment, let status = state.status, let query = revisionQuery,
+            case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
+        else { return state.status }
+        let own: Int = pods.map(PodView.init).count { $0.isActive && $0.workload ?? ("", "") == (kind.name, target) }
+        let missed: Int = min(own, before?["replicas"].podCount ?? 1)
+        return missed > existingPods ? status.merging(patch: ["replicas": missed.json]) : status
     }
 
     private var existingPods: Int { RolloutProgress.pods(in: state.status) }
