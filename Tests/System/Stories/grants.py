@@ -102,6 +102,17 @@ class GrantStory(EndStory):
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
         require(self.observer.running(self.name, "persons"), "a person's run of the CronJob was stopped")
 
+    def pending_rollout(self):
+        """Pods that wait for a node start beside their replacements when it comes."""
+        self.begin(gpus=4)
+        item = self.workload("Deployment", size=4)
+        item["spec"]["template"]["spec"]["schedulerName"] = "later"
+        self.write(lambda: self.agent.create(item))
+        until("its pods exist", lambda: self.status(item).get("replicas") == 4)
+        item["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.refused(lambda: self.agent.patch(item, {"spec": item["spec"]}), "GPUs during a rollout")
+        self.note = "the rollout has waited"
+
     def corrected_try(self):
         """A rejected creation and its correction take the room of one workload."""
         quota = self.admin.create(make("ResourceQuota", "one", self.name, spec={"hard": {"requests.memory": "4Gi"}}))

@@ -108,6 +108,8 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("running-hook", "volume-hook", "scratch-hook")},
     **{name: Plot("chart", name) for name in ("new-hook", "failed-new-hook", "uninstall-hook", "adopted-volumes")},
     **{name: Plot("rollout", name) for name in ("partitioned-growth", "adopted-pods", "adopted-range")},
+    "pending-surge": Plot("rollout", "pending-surge"),
+    "pending-rollout": Plot("grant", "pending-rollout"),
     "kept-object": Plot("chart", "kept-object"),
     "pinned-volumes": Plot("chart", "pinned-volumes"),
     "renewed-step": Plot("rollback", "renewed-step"),

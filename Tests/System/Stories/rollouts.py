@@ -293,6 +293,14 @@ class RolloutStory(Team):
         self.admin.create(self.scaler_of("chat", 1))
         self.refused(lambda: self.agent.create(item), "requires 2 at the minimum of its autoscaler")
 
+    def pending_surge(self):
+        """Pods that wait for a node start beside their replacements when it comes."""
+        item = self.workload("Deployment", "chat", 5)
+        item["spec"]["template"]["spec"]["schedulerName"] = "later"
+        self.admin.create(item)
+        until("its pods exist", lambda: self.status(item).get("replicas") == 5)
+        self.waits(lambda: self.set_image(self.agent, item))
+
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""
         for item in self.server("chat", 2, grace=20), self.server("single", 1, grace=20):

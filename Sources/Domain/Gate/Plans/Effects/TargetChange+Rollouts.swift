@@ -12,7 +12,7 @@ extension TargetChange {
 
     /// The rollout after the change, if the change starts it or lets it have more pods.
     var widenedRollout: RolloutProgress? {
-        guard let before, let after, operation != .delete, !hasOnlyUnscheduledPods else { return nil }
+        guard let before, let after, operation != .delete, !movesUnscheduledPods else { return nil }
         let (old, new) = (before["replicas"].podCount ?? existingPods, after["replicas"].podCount ?? existingPods)
         let present: Int = through == nil ? old : state.replicas ?? old
         let replicas: Int = max(through == nil ? new : min(new, present), state.minReplicasAfter ?? 0)
@@ -106,8 +106,14 @@ extension TargetChange {
             && (chosen ?? before?["terminationGracePeriodSeconds"]).podCount ?? 0 > RolloutProgress.briefGrace
     }
 
-    /// Old pods that no node has taken hold nothing beside the new ones. False if the pods were not read.
-    var hasOnlyUnscheduledPods: Bool {
+    /// Old pods that no node has taken hold nothing beside the new ones, unless the same nodes will take both. False if the
+    /// pods were not read.
+    private var movesUnscheduledPods: Bool {
+        func needs(_ spec: JSONValue?) -> [JSONValue?] {
+            let pod: PodView = PodView.template(in: spec)
+            return pod.placement + pod.containerSpecs.map { $0["resources"] } + [pod.spec["volumes"]]
+        }
+        guard needs(before) != needs(after) else { return false }
         guard case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) else {
             return false
         }

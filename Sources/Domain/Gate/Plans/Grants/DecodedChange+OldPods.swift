@@ -34,7 +34,7 @@ extension DecodedChange {
     }
 
     private func isRollingOut(after earlier: LeasedSize) -> Bool {
-        guard change.after?["replicas"] != nil, earlier.gpus > 0, !change.hasOnlyUnscheduledPods else { return false }
+        guard change.after?["replicas"] != nil, earlier.gpus > 0 else { return false }
         if change.changesTemplate { return true }
         let status: JSONValue? = change.state.status
         if status?["observedGeneration"]?.integerValue != nil, !change.state.isStatusCurrent {
