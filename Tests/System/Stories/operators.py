@@ -108,6 +108,16 @@ class OperatorStory(GrantStory):
         self.refused(lambda: self.agent.patch(cluster, patch), "can exceed the GPUs of its grant")
         self.note = "the request has named the grant"
 
+    def shown_values(self):
+        """The approver reads the values that the grant covers from then on."""
+        self.begin(gpus=2)
+        cluster, job = self.training("RayCluster", "open"), self.training("PyTorchJob", "first")
+        cluster["spec"]["headGroupSpec"]["serviceType"] = "LoadBalancer"
+        job["spec"]["runPolicy"] = {"schedulingPolicy": {"priorityClass": "urgent"}}
+        self.refused(lambda: self.agent.create(cluster), "serviceType=LoadBalancer")
+        self.refused(lambda: self.agent.create(job), "priorityClass=urgent")
+        self.note = "the requests have shown both values"
+
     def leased_workers(self):
         """An answer does not advise a lease that would be denied."""
         cluster = self.person.create(self.training("RayCluster", "shared"))

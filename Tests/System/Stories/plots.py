@@ -110,6 +110,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("partitioned-growth", "adopted-pods", "adopted-range")},
     "pending-surge": Plot("rollout", "pending-surge"),
     "pending-rollout": Plot("grant", "pending-rollout"),
+    "shown-values": Plot("operator", "shown-values"),
     "kept-object": Plot("chart", "kept-object"),
     "pinned-volumes": Plot("chart", "pinned-volumes"),
     "renewed-step": Plot("rollback", "renewed-step"),
