@@ -76,10 +76,12 @@ class OperatorStory(GrantStory):
         cluster = self.training("RayCluster", "cluster")
         (container,) = cluster["spec"]["workerGroupSpecs"][0]["template"]["spec"]["containers"]
         container["resources"]["limits"]["nvidia.com/gpu"] = "2"
-        self.part_of(self.passes(cluster), self.named("Pod", "worker", gpus=2))
+        stored, smaller = self.passes(cluster), {"spec": self.training("RayCluster", "cluster", 2)["spec"]}
+        # The operator may have started a pod that no cache shows yet.
+        self.refused(lambda: self.agent.patch(cluster, smaller), "suspend or delete it first")
+        self.part_of(stored, self.named("Pod", "worker", gpus=2))
         until("the grant counts its pod", lambda: self.status(self.grant)["grant"].get("hourly", "0.00") != "0.00")
         patiently(lambda: self.agent.patch(job, {"spec": self.training("RayJob", "job", 1)["spec"]}))
-        smaller = {"spec": self.training("RayCluster", "cluster", 2)["spec"]}
         self.refused(lambda: self.agent.patch(cluster, smaller), "suspend or delete it first")
         self.refused(lambda: self.agent.create(self.named("Job", "more")), "would have 6 GPUs")
         patiently(lambda: self.agent.patch(job, {"spec": {"suspend": True, "shutdownAfterJobFinishes": True}}))

@@ -108,7 +108,7 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("running-hook", "volume-hook", "scratch-hook")},
     **{name: Plot("chart", name) for name in ("new-hook", "failed-new-hook", "uninstall-hook", "adopted-volumes")},
     **{name: Plot("rollout", name) for name in ("partitioned-growth", "adopted-pods", "adopted-range")},
-    "pending-surge": Plot("rollout", "pending-surge"),
+    **{name: Plot("rollout", name) for name in ("pending-surge", "unborn-surge")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     "kept-object": Plot("chart", "kept-object"),

@@ -300,6 +300,21 @@ class RolloutStory(Team):
         self.admin.create(item)
         until("its pods exist", lambda: self.status(item).get("replicas") == 5)
         self.waits(lambda: self.set_image(self.agent, item))
+        move = {"spec": {"template": {"spec": {"nodeSelector": {"first-3": "True"}}}}}
+        self.waits(lambda: self.agent.patch(item, move))
+        # Without a ready pod, nothing is lost by stopping the old pods first.
+        move["spec"]["strategy"] = {"type": "Recreate", "rollingUpdate": None}
+        patiently(lambda: self.agent.patch(item, move))
+
+    def unborn_surge(self):
+        """The pods that a quota holds back start beside their replacements when it is raised."""
+        quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"pods": "0"}}))
+        until("the quota counts", lambda: self.status(quota))
+        first, second = (self.admin.create(self.workload("Deployment", name, 2)) for name in ("first", "second"))
+        self.set_image(self.agent, first)
+        self.waits(lambda: self.set_image(self.agent, second))
+        until("the rollout has begun", lambda: self.status(first).get("unavailableReplicas") == 3)
+        self.waits(lambda: self.agent.patch(second, {"spec": {"replicas": 3}}))
 
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""

@@ -63,6 +63,9 @@ class Series:
         self.pods, self.changed_at, self.most_gpus, self.range = {}, time.time(), 0, None
         # How many ready pods were left each time that one stopped, and the fewest replicas that it has had by then.
         self.stops, self.smallest = [], self.size
+        # Its pods are pending until the nodes get this label.
+        is_late = self.kind in ("Deployment", "StatefulSet") and seed % 4 == 0
+        self.missing_label = f"late-{seed}" if is_late else None
 
     def __str__(self):
         return f"{self.role} ({self.kind} of {self.size}, {self.gpus} GPUs each, {self.budget}: {self.log})"
@@ -76,7 +79,11 @@ class Series:
             del self.pods[pod["metadata"]["uid"]]
         if len(self.ready()) < before:
             self.stops.append((before - 1, self.smallest))
-        self.most_gpus = max(self.most_gpus, sum(map(gpus_of, self.pods.values())))
+        counted = [pod for pod in self.pods.values() if not self.is_held(pod)]
+        self.most_gpus = max(self.most_gpus, sum(map(gpus_of, counted)))
+
+    def is_held(self, pod):
+        return self.missing_label in pod["spec"]["nodeSelector"]
 
     def ready(self):
         def is_ready(pod):
@@ -96,6 +103,9 @@ class Series:
         if self.kind == "DaemonSet":
             del spec["replicas"]
             pod.update(restartPolicy="Always", nodeSelector={f"first-{self.size}": "True"})
+        if self.missing_label:
+            pod["nodeSelector"][self.missing_label] = "True"
+            self.log.append("pending")
         spec.update(options)
         self.log.append(options)
         self.admin.create(self.item)
@@ -106,7 +116,7 @@ class Series:
             # A new schedule then has a missed start, which Kubernetes makes up at once.
             earlier = (datetime.now(UTC) - timedelta(minutes=90)).strftime("%Y-%m-%dT%H:%M:%SZ")
             return self.admin.patch(self.item, {"status": {"lastScheduleTime": earlier}}, "/status")
-        until(f"{self} is ready", lambda: len(self.ready()) == self.size)
+        until(f"{self} starts", lambda: self.pods if self.missing_label else len(self.ready()) == self.size)
         if "paused" in self.log:
             self.admin.patch(self.item, {"spec": {"paused": True}})
 
@@ -124,7 +134,8 @@ class Series:
 
     def draw_write(self):
         """Its description, and a function that sends it through a client."""
-        name, number = self.chance.choice(WRITES[self.kind].split()), self.chance.choice([0, 1, 1, 2, 3, 4, 6])
+        names = WRITES[self.kind].split() + (["move"] * 3 if self.missing_label else [])
+        name, number = self.chance.choice(names), self.chance.choice([0, 1, 1, 2, 3, 4, 6])
         if name == "delete" and (ready := self.ready()):
             pod = ready[number % len(ready)]
             return f"delete {pod['metadata']['name']}", lambda client: client.delete(pod)
@@ -139,6 +150,7 @@ class Series:
         live = self.admin.get(self.item)["spec"]
         patches = {
             "bad": lambda: self.image(f"{len(self.log)}-bad"),
+            "move": lambda: {"template": {"spec": {"nodeSelector": {self.missing_label: None}}}},
             "undo": lambda: self.image(1),
             "scale": lambda: {"replicas": number},
             "strategy": self.strategy,
@@ -185,7 +197,7 @@ class Series:
         if not is_seen or (self.range and live["spec"]["replicas"] not in [0, *self.range]):
             self.changed_at = time.time()
             return False
-        is_started = all(pod["status"]["phase"] == "Running" for pod in list(self.pods.values()))
+        is_started = all(pod["status"]["phase"] == "Running" or self.is_held(pod) for pod in list(self.pods.values()))
         return is_started and self.team.observer.existing(self.team.name, self.role) == len(self.pods)
 
     def run(self):
@@ -200,6 +212,21 @@ class Series:
             next_start = (time.time() // 60 + 1) * 60
             until("the next start has passed", lambda: time.time() > next_start + QUIET)
         until(f"{self} settles", self.is_settled)
+        if self.missing_label:
+            self.bring_nodes()
+
+    def bring_nodes(self):
+        """Outdated pods that become ready only now have never served, so it is no loss if the rollout stops them."""
+        label, earlier = self.missing_label, list(self.stops)
+        self.missing_label, self.changed_at = None, time.time()
+        self.label_nodes({label: "True"})
+        until(f"{self} settles on its nodes", self.is_settled)
+        self.label_nodes({label: None})
+        self.stops = earlier
+
+    def label_nodes(self, labels):
+        for number in range(3):
+            self.admin.patch(make("Node", f"fixed-{number}"), {"metadata": {"labels": labels}})
 
     def required(self, replicas):
         ((field, value),) = self.budget.items()

@@ -106,13 +106,32 @@ struct TurnoverTests {
         let pods = Array(repeating: "old", count: 5)
         var stopped = try Live("Deployment", pods: pods, ["strategy": ["type": "Recreate"]])
         var surging = try Live("Deployment", pods: pods, gpus: 1, policy: "bounds: {maxGPUs: 5}")
-        for index in pods.indices { surging.world.neighbors?[index]["spec"] = ["nodeName": "a"] }
         let current = surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code)
         let status: JSONValue = isObserved ? ["observedGeneration": 1] : [:]
         (stopped.object["status"], surging.object["status"]) = (status, status)
         #expect(stopped.assess(Live.template("bad")).verdict.decision == .requireApproval)
         #expect(current.contains("SurgeExceedsGPUs"))
         #expect(surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code) == current)
+        surging.world.neighbors = []
+        #expect(surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code) == current)
+    }
+
+    @Test("the autoscaler of a Deployment that was created a moment ago needs no room for a rollout")
+    func newAutoscaler() throws {
+        var live = try Live("Deployment", pods: [], ["replicas": 2], gpus: 1, policy: "bounds: {maxGPUs: 4}")
+        live.object["status"] = [:]
+        let codes = Gate.assess(live.autoscaling(2, 4), in: live.world.context).verdict.rules.map(\.code)
+        #expect(!codes.contains("SurgeExceedsGPUs"))
+        live.object["metadata"]?["generation"] = 2
+        let later = Gate.assess(live.autoscaling(2, 4), in: live.world.context).verdict.rules.map(\.code)
+        #expect(later.contains("SurgeExceedsGPUs"))
+    }
+
+    @Test("a move of pods without a node passes if a GPU limit has room for its rollout", arguments: [2, 3, 4])
+    func pendingMove(limit: Int) throws {
+        let live = try Live("Deployment", pods: ["bad", "bad"], gpus: 1, policy: "bounds: {maxGPUs: \(limit)}")
+        let move: JSONValue = ["template": ["spec": ["nodeSelector": ["zone": "b"]]]]
+        #expect(live.decide(move) == (limit == 4 ? .allow : .requireApproval))
     }
 
     @Test(

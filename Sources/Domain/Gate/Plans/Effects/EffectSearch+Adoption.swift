@@ -41,7 +41,7 @@ extension EffectSearch {
                 cause: isRollout ? .rollout : .fewerReplicas, kind: change.kind, pods: pods,
                 turnover: PodTurnover(of: pods, to: change.after, of: change.kind, replicas: least, current: current),
                 baseline: PodTurnover(stopping: [], remaining: ready), replicas: least, isCertain: least == replicas))
-        // The nodes of a DaemonSet are unknown here, and until the new workload has a status, its next change shows no pods.
+        // The nodes of a DaemonSet are unknown here, and the next change can come before Kubernetes has adopted the pods.
         if ready > 0, !found.contains(where: { $0.effect.type == .workLost }) {
             add(.workLost, "adopts \(NumberText.count(ready, "ready pod")) of an earlier workload, which it can stop")
         }

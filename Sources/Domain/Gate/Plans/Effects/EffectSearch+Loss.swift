@@ -165,10 +165,11 @@ extension EffectSearch {
 }
 
 extension PodStop {
-    /// Nil if the change stops no pod.
+    /// Nil if the change stops no pod, and starts no rollout.
     fileprivate init?(_ loss: PodLoss, of change: TargetChange) {
         let leavesFewer: Bool = loss.turnover.remaining < loss.baseline.remaining
-        guard leavesFewer || loss.turnover.stopped.count > loss.baseline.stopped.count else { return nil }
+        let stopsMore: Bool = loss.turnover.stopped.count > loss.baseline.stopped.count
+        guard leavesFewer || stopsMore || (change.changesTemplate && change.widenedRollout != nil) else { return nil }
         self.init(kind: change.kind.name, name: change.target, remaining: leavesFewer ? loss.turnover.remaining : .max)
         if loss.cause == .deletion {
             (uid, remaining, restored) = (change.targetUID, 0, change.isReplacedWhileStopping ? 1 : 0)

@@ -10,9 +10,10 @@ extension TargetChange {
         return max(0, progress.peak(scaledTo: new) - new - max(0, progress.existing - old))
     }
 
-    /// The rollout after the change, if the change starts it or lets it have more pods.
+    /// The rollout after the change, if the change starts it or lets it have more pods. Pending pods count too, because
+    /// their nodes can come at any time.
     var widenedRollout: RolloutProgress? {
-        guard let before, let after, operation != .delete, !movesUnscheduledPods else { return nil }
+        guard let before, let after, operation != .delete else { return nil }
         let (old, new) = (before["replicas"].podCount ?? existingPods, after["replicas"].podCount ?? existingPods)
         let present: Int = through == nil ? old : state.replicas ?? old
         let replicas: Int = max(through == nil ? new : min(new, present), state.minReplicasAfter ?? 0)
@@ -25,7 +26,7 @@ extension TargetChange {
             || mostPods(of: after) > mostPods(of: before)
         guard isStarted || isWider,
             var progress = RolloutProgress(
-                of: kind, after, status: statusWithLivePods, replicas: replicas,
+                of: kind, after, status: status(withPods: present), replicas: replicas,
                 isStatusCurrent: state.isStatusCurrent && !changesTemplate)
         else { return nil }
         // A Deployment also gives added replicas to its old ReplicaSets.
@@ -52,14 +53,11 @@ extension TargetChange {
         return max(0, min(mostPods(of: after), RolloutStrategy(of: kind, after, replicas: new).partition) - present)
     }
 
-    /// The status of a new Deployment can lack pods that already run.
-    private var statusWithLivePods: JSONValue? {
-        guard kind == .deployment, let status = state.status, let query = revisionQuery,
-            case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
-        else { return state.status }
-        let own: Int = pods.map(PodView.init).count { $0.isActive && $0.workload ?? ("", "") == (kind.name, target) }
-        let missed: Int = min(own, before?["replicas"].podCount ?? 1)
-        return missed > existingPods ? status.merging(patch: ["replicas": missed.json]) : status
+    /// The status of a Deployment lacks the pods that its ReplicaSets are about to create, or have created a moment ago.
+    private func status(withPods wanted: Int) -> JSONValue? {
+        let mayRollOut: Bool = changesTemplate || (!state.isStatusCurrent && state.generation != 1)
+        guard kind == .deployment, wanted > existingPods, mayRollOut else { return state.status }
+        return state.status?.merging(patch: ["replicas": wanted.json])
     }
 
     private var existingPods: Int { RolloutProgress.pods(in: state.status) }
@@ -104,20 +102,6 @@ extension TargetChange {
         return kind == .pod && operation == .delete && ![nil, .statefulSet, .daemonSet].contains(state.owner)
             && PodView(["status": state.status ?? [:]]).isWorking
             && (chosen ?? before?["terminationGracePeriodSeconds"]).podCount ?? 0 > RolloutProgress.briefGrace
-    }
-
-    /// Old pods that no node has taken hold nothing beside the new ones, unless the same nodes will take both. False if the
-    /// pods were not read.
-    private var movesUnscheduledPods: Bool {
-        func needs(_ spec: JSONValue?) -> [JSONValue?] {
-            let pod: PodView = PodView.template(in: spec)
-            return pod.placement + pod.containerSpecs.map { $0["resources"] } + [pod.spec["volumes"]]
-        }
-        guard needs(before) != needs(after) else { return false }
-        guard case .found(let pods)? = revisionQuery.flatMap({ state.neighbors.answers[.pods($0.labels)] }) else {
-            return false
-        }
-        return pods.allSatisfy { PodView($0).spec["nodeName"] == nil }
     }
 
     /// The replicas to which it raises an autoscaled workload, directly or through the minimum; nil for any other change.

@@ -54,9 +54,9 @@ extension GateInput {
                     .grantSpent(grant: grant.task, limit: budget, currency: status.currency ?? "", until: status.until)
                 ]
             }
-            if change.workload?.present?.hasPods == true, change.change.hidesRunningGPUs(by: context.prices) {
+            if change.change.hidesRunningGPUs(by: context.prices) {
                 let cause: String =
-                    "the running pods of \(change.title) would keep their GPUs beside the new ones; suspend or delete it first"
+                    "pods that \(change.title) has started would keep their GPUs beside the new ones; suspend or delete it first"
                 return [.grantNotApplicable(cause: cause)]
             }
             return fit.excess.map {

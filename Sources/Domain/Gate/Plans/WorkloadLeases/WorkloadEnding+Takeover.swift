@@ -158,8 +158,8 @@ extension WorkloadEnding {
     }
 
     private func hasOtherContainers(_ spec: JSONValue?) -> Bool {
-        let current: String = mark(of: spec)
-        return !marks.isEmpty && !marks.contains { $0.hasPrefix(current) || $0.hasPrefix(Self.digest([])) }
+        let (current, unknown): (String, String) = (mark(of: spec), Self.digest([]))
+        return !marks.isEmpty && !marks.contains { $0.hasPrefix(current) || $0.hasPrefix(unknown) }
     }
 
     /// After a scale-up, a new release of the workload is no takeover, so its containers do not count.
