@@ -116,15 +116,13 @@ struct TurnoverTests {
         #expect(surging.assess(Live.template("bad", gpus: 1)).verdict.rules.map(\.code) == current)
     }
 
-    @Test("the autoscaler of a Deployment that was created a moment ago needs no room for a rollout")
-    func newAutoscaler() throws {
-        var live = try Live("Deployment", pods: [], ["replicas": 2], gpus: 1, policy: "bounds: {maxGPUs: 4}")
+    @Test("a Deployment without a status can have an unfinished rollout, unless it has never been changed")
+    func growthBeforeStatus() throws {
+        var live = try Live("Deployment", pods: [], ["replicas": 2], gpus: 1, policy: "bounds: {maxGPUs: 3}")
         live.object["status"] = [:]
-        let codes = Gate.assess(live.autoscaling(2, 4), in: live.world.context).verdict.rules.map(\.code)
-        #expect(!codes.contains("SurgeExceedsGPUs"))
+        #expect(live.decide(["replicas": 3]) == .allow)
         live.object["metadata"]?["generation"] = 2
-        let later = Gate.assess(live.autoscaling(2, 4), in: live.world.context).verdict.rules.map(\.code)
-        #expect(later.contains("SurgeExceedsGPUs"))
+        #expect(live.assess(["replicas": 3]).verdict.rules.map(\.code).contains("SurgeExceedsGPUs"))
     }
 
     @Test("a move of pods without a node passes if a GPU limit has room for its rollout", arguments: [2, 3, 4])
