@@ -63,6 +63,7 @@ package enum Finding: Sendable, Hashable {
     case scaleHistoryIncomplete(target: String, window: DurationString)
     case tooManyGPUs(scope: String, before: Int, found: Int, limit: Int)
     case surgeExceedsGPUs(found: Int, limit: Int, policy: String)
+    case preemptsPods(priorityClass: String, pods: Int)
     case jobHasTooManyGPUs(target: String, found: Int, limit: Int)
     case jobRunsTooLong(target: String, found: DurationString, limit: DurationString)
     case jobCostsTooMuch(target: String, found: Money, limit: Money)

@@ -118,6 +118,7 @@ struct FindingTests {
         .outsideOfGrant(grant: "sweep", until: Timestamp(seconds: 1_798_000_000)),
         .surgeExceedsGrant(grant: "sweep", found: 5, limit: 4),
         .surgeExceedsGPUs(found: 18, limit: 16, policy: "shop"),
+        .preemptsPods(priorityClass: "serving", pods: 2),
     ]
 
     private static func text(of path: String) throws -> String {

@@ -222,6 +222,32 @@ class ChartStory(ReleaseStory):
         self.admin.patch(account, {"metadata": {"annotations": {"helm.sh/resource-policy": "keep"}}})
         self.expect('release "web" uninstalled', "uninstall", "web")
 
+    def unasked_settings(self):
+        """A command that needs no person can delete its new ConfigMap again, but not while pods will keep using it."""
+        settings, failing = make("ConfigMap", "settings", self.name, data={"a": "1"}), self.workload("Deployment", gpus=0)
+        container = failing["spec"]["template"]["spec"]["containers"][0]
+        container.update(image="example.com/model:2-bad", envFrom=[{"configMapRef": {"name": "settings"}}])
+        failing["spec"]["replicas"] = 1
+
+        def fails(command, words):
+            self.save(failing, settings)
+            text = self.helm(command, "web", self.chart, "--atomic", "--timeout", "10s")
+            require(words in text, f"helm {command}: {text}")
+
+        fails("install", "has been uninstalled")
+        (self.chart / "templates/1.yaml").unlink()
+        self.save(self.web)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        fails("upgrade", "has been rolled back")
+        patiently(lambda: self.agent.create(settings))
+        kept = self.workload("Deployment", "kept", 1, 0)
+        kept["spec"]["template"]["spec"]["containers"][0]["envFrom"] = container["envFrom"]
+        self.admin.create(kept)
+        until("its pod is ready", lambda: self.status(kept).get("readyReplicas"))
+        self.refused(lambda: self.agent.delete(settings), "Deployment kept")
+        run("kubectl", "delete", "deployment/kept", "-n", self.name, "--cascade=orphan")
+        self.refused(lambda: self.agent.delete(settings), "Deployment kept")
+
     def twice_run_hook(self):
         """An approval covers both runs of a hook, but not those of the next upgrade."""
         self.hook["metadata"]["annotations"] = {

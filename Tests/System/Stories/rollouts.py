@@ -3,6 +3,7 @@
 import functools
 
 from api import Failure, make, require, run, until
+from machines import node
 from team import Team, patiently
 
 
@@ -315,6 +316,30 @@ class RolloutStory(Team):
         self.waits(lambda: self.set_image(self.agent, second))
         until("the rollout has begun", lambda: self.status(first).get("unavailableReplicas") == 3)
         self.waits(lambda: self.agent.patch(second, {"spec": {"replicas": 3}}))
+
+    def preempting_pods(self):
+        """On a full node, the scheduler makes room for a pod by stopping one with a lower priority."""
+        self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": None}})
+        self.admin.create(node(self.name, {"fleet": self.name}))
+        run("kubectl", "create", "priorityclass", self.name, "--value=1000")
+        run("kubectl", "create", "priorityclass", f"{self.name}-patient", "--value=1000", "--preemption-policy=Never")
+
+        def server(name, gpus, priority=None):
+            item = self.workload("Deployment", name, 1, gpus, fleet=self.name)
+            item["spec"]["template"]["spec"]["priorityClassName"] = priority
+            self.admin.create(item)
+            until(f"{name} is ready", lambda: self.status(item).get("readyReplicas"))
+            return item
+
+        low, urgent = server("db", 3), server("chat", 2, self.name)
+        patient = server("batch", 1, f"{self.name}-patient")
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.refused(lambda: self.set_image(self.agent, urgent), "preempt up to 1 running pod")
+        for item in patient, low:
+            patiently(lambda item=item: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        self.note = "no pod was preempted"
 
     def exact_room(self):
         """The second write arrives while the first one's pods change, as in a Helm upgrade."""

@@ -51,6 +51,8 @@ final class WorkloadChange: Sendable {
     let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
+    /// The pods with a priority class that it starts beside those that run.
+    let rankedPods: [PodSet]
     /// Its earlier pods with its new maximum, if a tool changes both in separate writes. A rollback passes through this size.
     let betweenWrites: WorkloadSize?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
@@ -150,6 +152,7 @@ final class WorkloadChange: Sendable {
         let isRolling: Bool = change.widenedRollout != nil || change.podsAddedBelowPartition > 0
         largestPodGPUs =
             isRolling && present?.hasPods == true ? context.podGPUs(of: id, in: request.namespace, pools).max() ?? 0 : 0
+        rankedPods = new?.rankedPods(beyond: old, through: change) ?? []
         let crosses: Bool =
             changes.count > 1 && change.direct != nil && !request.isApprovedRollback && old?.podSets != new?.podSets
             && new?.replicas?.most ?? 0 > old?.replicas?.most ?? .max

@@ -46,21 +46,40 @@ extension EffectSearch {
             kept[key] == nil || (kept[key] == "" && value != "") ? key : nil
         }
         guard !removed.isEmpty else { return }
+        let pods: [PodView] = pods().filter { !$0.isFinished && Self.mentions(change.target, in: $0.spec) }
+        let cronJobs: [JSONValue] = (answer(to: .cronJobs) ?? []).filter {
+            Self.mentions(change.target, in: $0["spec"])
+        }
         let users: [String] =
-            pods().filter { !$0.isFinished && Self.mentions(change.target, in: $0.spec) }.map { pod in
-                pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)"
-            }
-            + (answer(to: .cronJobs) ?? []).filter { Self.mentions(change.target, in: $0["spec"]) }.map {
-                "CronJob \(Self.name(of: $0))"
-            }
+            pods.map { pod in pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)" }
+            + cronJobs.map { "CronJob \(Self.name(of: $0))" }
         let names: String = Self.list(removed.map { $0.contains(" ") ? "?" : $0 })
         let loss: String = "removes the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
-            add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: !isDeletion, users: users)
+            // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist.
+            let isOwnWork: Bool = !isDeletion || (cronJobs.isEmpty && pods.allSatisfy { isLeaving($0) })
+            add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users)
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.
             add(.dataLost, loss, isOwnWork: true)
         }
+    }
+
+    /// Whether a pod that uses the ConfigMap is on its way out, and no pod that follows it will use that.
+    private mutating func isLeaving(_ pod: PodView) -> Bool {
+        guard let (kindName, name) = pod.workload else { return pod.isBeingDeleted }
+        guard let kind = Neighbors.podOwners.first(where: { $0.name == kindName }),
+            let listed = answer(to: Neighbors.Query(kind: kind.inVersion1))
+        else { return false }
+        guard let workload = listed.first(where: { Self.name(of: $0) == name }) else {
+            guard kind == .deployment else { return true }
+            // A deletion with `--cascade=orphan` leaves the ReplicaSet without an owner.
+            let sets: [JSONValue]? = answer(to: Neighbors.Query(kind: WorkloadRevisions.kind(for: kindName)))
+            return sets?.contains { $0.objectUID == pod.controller?.uid && $0.owners.isEmpty } == false
+        }
+        if workload[path: "metadata", "finalizers"]?.arrayValue?.contains("foregroundDeletion") == true { return true }
+        let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: 1)
+        return strategy.replacesPods && strategy.partition == 0 && !Self.mentions(change.target, in: workload["spec"])
     }
 
     static func mentions(_ configMap: String, in value: JSONValue?) -> Bool {

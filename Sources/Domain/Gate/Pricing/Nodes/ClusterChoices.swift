@@ -46,7 +46,7 @@ final class ClusterChoices: Sendable {
         let node: ClusterNode
         let hardware: NodeHardware
 
-        func label(_ key: String) -> String? { key == LabelTest.nodeName ? node.name : node.labels[key] }
+        func label(_ key: String) -> String? { node.label(key) }
     }
 
     struct Template: Sendable {

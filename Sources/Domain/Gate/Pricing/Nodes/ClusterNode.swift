@@ -22,6 +22,9 @@ package struct ClusterNode: Sendable, Hashable {
         labels["interlock.dev/autoscaled"] == "true" ? .seconds(600) + Self.removalTime : nil
     }
 
+    /// The value that a `LabelTest` with this key is about.
+    func label(_ key: String) -> String? { key == LabelTest.nodeName ? name : labels[key] }
+
     /// - Parameter object: a Node, or a NodeClaim of Karpenter.
     package init(_ object: PackedJSON) {
         let metadata: PackedJSON? = object["metadata"]

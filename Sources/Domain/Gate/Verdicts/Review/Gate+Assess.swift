@@ -50,6 +50,7 @@ extension Gate {
                 Finding.outsideOfGrant(grant: $0.task, until: $0.until)
             })
                 ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy)) ?? input.surgeBeyondGrant
+                ?? input.preemption
         {
             let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)

@@ -21,6 +21,7 @@ extension PackedJSON {
         for field in ["nodeSelector", "resources", "terminationGracePeriodSeconds"] {
             needed[field] = spec[field]?.value
         }
+        for field in ["priorityClassName", "priority", "preemptionPolicy"] { needed[field] = spec[field]?.value }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
         let mayNeedNode: Bool = nodeOfPod == nil || string(at: "metadata", "deletionTimestamp") != nil
         for field in ["tolerations", "affinity", "topologySpreadConstraints"] where mayNeedNode {

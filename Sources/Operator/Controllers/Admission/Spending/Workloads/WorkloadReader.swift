@@ -161,10 +161,10 @@ package struct WorkloadReader: Sendable {
         return change
     }
 
-    /// The changes of one request, each also under the PodDisruptionBudgets that the changes before it store.
+    /// The changes of one request, each also beside the PodDisruptionBudgets and workloads that the changes before it store.
     ///
     /// The stored budgets still count, because the write that loosens one can fail.
-    func withPlannedBudgets(_ changes: [TargetChange], under policies: PolicySet) async throws -> [TargetChange] {
+    func withPlannedNeighbors(_ changes: [TargetChange], under policies: PolicySet) async throws -> [TargetChange] {
         var changes: [TargetChange] = changes
         // A plan lists the hooks last, although Helm can run them first.
         var planned: [JSONValue] = changes.filter(\.isHelmHook).compactMap(\.resultingDisruptionBudget)
@@ -173,6 +173,12 @@ package struct WorkloadReader: Sendable {
                 planned.append(budget)
             } else if !planned.isEmpty, let held = change.held(byDisruptionBudgets: planned) {
                 changes[index] = try await withNeighbors(held, under: policies)
+            }
+            // Helm deletes a ConfigMap after it has written the workloads, whatever the order of the plan.
+            let earlier: ArraySlice<TargetChange> = change.direct == nil ? changes[..<index] : changes[...]
+            // One answer leads to the next query, so a list can be read after the plan was applied to the others.
+            while let deletion = changes[index].deletion(after: earlier), deletion != changes[index] {
+                changes[index] = try await withNeighbors(deletion, under: policies)
             }
         }
         return changes

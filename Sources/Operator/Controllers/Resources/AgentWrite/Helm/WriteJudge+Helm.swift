@@ -135,7 +135,7 @@ extension WriteJudge {
                 for: writes, rollback: rollback, addingVolumes: scalers, titled: title, sentWith: record)
         }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
-            .withPlannedBudgets(found.flatMap(\.self), under: context.cluster.policySetNow)
+            .withPlannedNeighbors(found.flatMap(\.self), under: context.cluster.policySetNow)
         whole.request.isApprovedRollback =
             record.helmCommand == .rollback
             && writes.contains { [whole] in

@@ -1,0 +1,100 @@
+import Findings
+import InterlockAPI
+import JSON
+
+/// A pod that finds no room makes the scheduler stop pods with a lower priority, even against their disruption budgets.
+extension GateInput {
+    /// Why the new pods of a change can stop the GPU pods of other workloads; nil if they have room, or outrank none.
+    ///
+    /// The approver of a grant has accepted its priority classes.
+    var preemption: Finding? {
+        let starting: [PodSet] = request.grant == nil ? workloads.changed.flatMap(\.rankedPods) : []
+        guard !starting.isEmpty else { return nil }
+        let pods: [PodRecord] = context.commitments.existing.sections.flatMap(\.workloads.pods.values)
+        let running: [String?: [PodRecord]] = Dictionary(grouping: pods.filter { $0.until == nil }, by: \.node)
+        var nodes: [NodeRoom] = context.commitments.existing.machines.nodes.map {
+            NodeRoom($0, pods: running[$0.name] ?? [])
+        }
+        for set in starting {
+            // Interlock does not read PriorityClasses, so a class that no pod has yet may be the highest.
+            let known: PodPriority? = pods.lazy.compactMap(\.template.set.priority).first {
+                $0.className == set.priority?.className
+            }
+            guard let priority = known ?? set.priority else { continue }
+            var (missing, victims): (Int, Int) = (set.count, 0)
+            for index in nodes.indices where nodes[index].suits(set) {
+                missing -= nodes[index].place(missing, of: set)
+                victims += nodes[index].pods(below: priority.value ?? .max, competingWith: set)
+            }
+            if missing > 0, victims > 0, priority.preempts {
+                return .preemptsPods(priorityClass: priority.className, pods: victims)
+            }
+        }
+        return nil
+    }
+}
+
+/// The devices of a node that new pods can take without stopping any work.
+private struct NodeRoom {
+    private let node: ClusterNode
+    private let holders: [PodSet]
+    private var free: [String: Int]
+
+    init(_ node: ClusterNode, pods: [PodRecord]) {
+        self.node = node
+        // A negative priority marks pods that exist to give way. The scheduler waits for those that are terminating.
+        holders = pods.filter { $0.stopsWithin == nil }.map(\.template.set).filter { $0.priority?.value ?? 0 >= 0 }
+        free = holders.reduce(node.machine.evidence.capacity) {
+            $0.merging($1.devices.resources.mapValues(-), uniquingKeysWith: +)
+        }
+    }
+
+    func suits(_ set: PodSet) -> Bool {
+        let (selection, requests): (NodeSelection, [String: Int]) = (set.placement.selection, set.devices.resources)
+        return requests.allSatisfy { node.machine.evidence.capacity[$0.key] ?? 0 >= $0.value }
+            && selection.tolerates(node.taints, requesting: Set(requests.keys))
+            && (selection.isTooLarge
+                || selection.terms.contains { $0.allSatisfy { $0.allows(node.label($0.key)) } })
+    }
+
+    /// - Returns: how many of the pods have found room.
+    mutating func place(_ count: Int, of set: PodSet) -> Int {
+        let requests: [String: Int] = set.devices.resources
+        let placed: Int = max(0, requests.reduce(count) { min($0, (free[$1.key] ?? 0) / max(1, $1.value)) })
+        free.merge(requests.mapValues { -$0 * placed }, uniquingKeysWith: +)
+        return placed
+    }
+
+    func pods(below priority: Int64, competingWith set: PodSet) -> Int {
+        holders.count { holder in
+            holder.priority?.value ?? 0 < priority
+                && holder.devices.resources.keys.contains { set.devices.resources[$0] != nil }
+        }
+    }
+}
+
+extension WorkloadShape {
+    /// Its pods with a priority class that a change starts beside those that run. A queue has its own rules for preemption.
+    func rankedPods(beyond old: WorkloadShape?, through change: TargetChange) -> [PodSet] {
+        guard queue == nil else { return [] }
+        return podSets.enumerated().compactMap { index, set in
+            guard set.priority != nil else { return nil }
+            var kept: Int = 0
+            // A replacement takes the room of its predecessor, unless it needs other devices or nodes.
+            if let old, let earlier = old.podSets.dropFirst(index).first,
+                earlier.placement == set.placement, earlier.devices == set.devices
+            {
+                kept = old.count(of: earlier, .most)
+            }
+            let added: Int = count(of: set, .most) - kept + (change.isUndoWithinRollout ? 0 : change.surgePods)
+            let unusedRange: Int = change.raisedReplicas.map { $0 - (change.replicasNow ?? $0) } ?? 0
+            var started: PodSet = set
+            started.count = max(added, unusedRange)
+            return started.count > 0 ? started : nil
+        }
+    }
+}
+
+extension TargetChange {
+    fileprivate var replicasNow: Int? { through == nil ? before?["replicas"].podCount : state.replicas }
+}
