@@ -224,10 +224,10 @@ class ChartStory(ReleaseStory):
 
     def unasked_settings(self):
         """A command that needs no person can delete its new ConfigMap again, but not while pods will keep using it."""
-        settings, failing = make("ConfigMap", "settings", self.name, data={"a": "1"}), self.workload("Deployment", gpus=0)
+        settings = make("ConfigMap", "settings", self.name, data={"a": "1"})
+        failing = self.workload("Deployment", size=1, gpus=0)
         container = failing["spec"]["template"]["spec"]["containers"][0]
         container.update(image="example.com/model:2-bad", envFrom=[{"configMapRef": {"name": "settings"}}])
-        failing["spec"]["replicas"] = 1
 
         def fails(command, words):
             self.save(failing, settings)

@@ -104,3 +104,21 @@ extension EffectSearch {
         }
     }
 }
+
+extension TargetChange {
+    /// The deletion of a ConfigMap, with the workloads among its neighbors as other changes leave them; nil for any other change.
+    package func deletion(after others: some Sequence<TargetChange>) -> TargetChange? {
+        guard kind == .configMap, operation == .delete else { return nil }
+        var change: TargetChange = self
+        for other in others where other.through == nil && !other.isOrphaning {
+            guard other.kind == .cronJob || Neighbors.podOwners.contains(other.kind) else { continue }
+            let query = Neighbors.Query(kind: other.kind.inVersion1)
+            guard case .found(var listed)? = change.state.neighbors.answers[query],
+                let index = listed.firstIndex(where: { EffectSearch.name(of: $0) == other.target })
+            else { continue }
+            if other.operation == .delete { listed.remove(at: index) } else { listed[index]["spec"] = other.after }
+            change.state.neighbors.answers[query] = .found(listed)
+        }
+        return change
+    }
+}
