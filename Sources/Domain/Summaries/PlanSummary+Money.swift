@@ -13,7 +13,10 @@ extension PlanSummary.Cost {
         text = "\(hourlyDelta.signedText) \(currency) per hour"
         if term.isLimited {
             total = cost.worstCase.map { max($0, explanation.totalOfJobs ?? .zero) }
-            text += total.map { ", at most \($0.text) in total" } ?? ", with no limit on the total"
+            // An end for GPUs that already run adds nothing, which is not what they cost in total.
+            if total != .zero || hourlyDelta != .zero {
+                text += total.map { ", at most \($0.text) in total" } ?? ", with no limit on the total"
+            }
             text += cost.overrun.map { ", plus up to \($0.text) until its nodes have left" } ?? ""
         } else if !hasJobs || explanation.worstCasePeriod != nil {
             // A plan of an earlier release does not say which part ends with its Jobs.

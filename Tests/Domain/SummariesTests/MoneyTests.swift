@@ -23,6 +23,13 @@ struct MoneyTests {
         #expect(summary.term == .lease(.hours(6)) && summary.undo.kind == .automatic)
     }
 
+    @Test("a lease that adds nothing does not claim that what already runs is free")
+    func leaseWithoutGrowth() throws {
+        let summary = try Planned([Planned.pool(to: "{labels: {team: ml}}")], task: "{lease: 6h}").summary
+        #expect(summary.term == .lease(.hours(6)))
+        #expect(summary.cost?.text.contains("in total") == false)
+    }
+
     @Test("a lease or a rollback that the spec got after the plan is not shown")
     func newerSpec() throws {
         var planned = try Planned([Planned.pool(to: "{replicas: 3}")], task: "{}")

@@ -99,7 +99,7 @@ NAMED = {
     **{name: Plot("write", name) for name in ("daily-total", "resumed-total", "later-deadline", "idle-connections")},
     **{name: Plot("write", name) for name in ("leased-autoscaler", "later-end", "left-autoscaler", "two-leases")},
     **{name: Plot("write", name) for name in ("raised-end", "kept-scale", "kept-range", "reloaded-pair")},
-    "kept-creation": Plot("write", "kept-creation"),
+    **{name: Plot("write", name) for name in ("kept-creation", "single-runs")},
     **{name: Plot("rollback", name) for name in ("overtaken-step", "kept-parts")},
     **{name: Plot("chart", name) for name in ("unowned-replicas", "reloaded-secret")},
     **{name: Plot("chart", name) for name in ("scaled-volumes", "autoscaled-volumes", "unscaled-volumes")},

@@ -187,6 +187,23 @@ class WriteStory(Team):
             require(cost in plan, f"the approver reads: {plan}")
         self.note = "both plans had the whole cost"
 
+    def single_runs(self):
+        """`kubectl run -i` needs no person, and an approver reads only what the agent wrote."""
+        probe, mounted = self.workload("Pod", "probe", gpus=0), self.workload("Pod", "mounted", gpus=0)
+        probe["spec"]["containers"][0].update(stdin=True, stdinOnce=True, tty=True)
+        patiently(lambda: self.agent.create(probe))
+        token = {"serviceAccountToken": {"audience": "vault", "path": "token"}}
+        for number, volumes in enumerate(([], [{"name": "kube-api-access", "projected": {"sources": [token]}}])):
+            mounted["metadata"]["name"] = f"mounted-{number}"
+            mounted["spec"].update(hostNetwork=True, volumes=volumes)
+            task = self.refused(lambda: self.agent.create(mounted), "interlock wait")
+            until("it has a plan", lambda task=task: self.status(make("AgentTask", task, self.name)).get("plan"))
+            why = self.interlock("why", task, check=False)
+            require("hostNetwork: true" in why and "tolerations" not in why, why)
+            require("audience: vault" in why if volumes else "kube-api-access" not in why, why)
+        self.refused(lambda: self.agent.create(self.workload("Job", "endless")), "short spec.activeDeadlineSeconds")
+        self.note = "the requests show what was written"
+
     def idle_connections(self):
         """An API server keeps that many after a large chart."""
         address = f"127.0.0.1:{self.world.webhook_port}"

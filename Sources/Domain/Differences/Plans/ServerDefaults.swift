@@ -7,6 +7,7 @@ struct ServerDefaults {
     private typealias Places = [String: JSONObject]
 
     private let places: Places
+    private var isOfPod: Bool = false
 
     /// For the spec of a Job that a task runs.
     static let ofTaskJob = ServerDefaults(
@@ -28,7 +29,34 @@ struct ServerDefaults {
         places =
             (path.map { Self.pod(at: $0, restarts: "Always", messages: "File").merging(Self.details(at: $0)) { $1 } }
             ?? [:]).merging(Self.kinds[name] ?? [:]) { $1 }
+        isOfPod = name == "Pod"
     }
+
+    /// The elements that admission plugins add to the lists of every pod.
+    private static let elements: [String: [JSONValue]] = {
+        let tolerations: [JSONValue] = ["not-ready", "unreachable"].map {
+            [
+                "key": .string("node.kubernetes.io/\($0)"), "operator": "Exists", "effect": "NoExecute",
+                "tolerationSeconds": 300,
+            ]
+        }
+        let mount: JSONValue = [
+            "name": "kube-api-access", "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount", "readOnly": true,
+        ]
+        let namespace: JSONValue = [
+            "path": "namespace", "fieldRef": ["apiVersion": "v1", "fieldPath": "metadata.namespace"],
+        ]
+        let sources: JSONValue = [
+            ["serviceAccountToken": ["expirationSeconds": 3_607, "path": "token"]],
+            ["configMap": ["name": "kube-root-ca.crt", "items": [["key": "ca.crt", "path": "ca.crt"]]]],
+            ["downwardAPI": ["items": [namespace]]],
+        ]
+        return [
+            "/spec/tolerations": tolerations, "/spec/containers/volumeMounts": [mount],
+            "/spec/initContainers/volumeMounts": [mount],
+            "/spec/volumes": [["name": "kube-api-access", "projected": ["defaultMode": 420, "sources": sources]]],
+        ]
+    }()
 
     private static let kinds: [String: Places] = [
         "Job.batch": ["/spec": job(retries: 6)],
@@ -99,7 +127,31 @@ struct ServerDefaults {
     }
 
     /// A new or deleted object as its author would have written it.
-    func removed(from content: Comparison) -> Comparison { Self.pruned(marked(in: content)) }
+    func removed(from content: Comparison) -> Comparison {
+        Self.pruned(marked(in: isOfPod ? Self.withoutElements(content) ?? content : content))
+    }
+
+    /// Nil for a list that has no other elements.
+    private static func withoutElements(_ content: Comparison, at path: String = "") -> Comparison? {
+        guard elements.keys.contains(where: { $0.hasPrefix(path) }) else { return content }
+        var result: Comparison = content
+        switch content.content {
+        case .leaf, .note: break
+        case .items(let items):
+            let own: [Comparison] = items.filter { elements[path]?.contains($0.wholeValue ?? .null) != true }
+            guard !own.isEmpty else { return nil }
+            result.content = .items(own.compactMap { withoutElements($0, at: path) })
+        case .members(let members):
+            result.content = .members(
+                members.compactMap { member in
+                    guard !member.key.contains("/") else { return member }
+                    return withoutElements(member.value, at: "\(path)/\(member.key)").map {
+                        Comparison.Member(key: member.key, value: $0)
+                    }
+                })
+        }
+        return result
+    }
 
     private static func pruned(_ content: Comparison) -> Comparison {
         var result: Comparison = content
@@ -139,5 +191,26 @@ struct ServerDefaults {
             result.isDefault = !members.isEmpty && members.allSatisfy(\.value.isDefault)
         }
         return result
+    }
+}
+
+extension Comparison {
+    /// Nil unless it is added or removed, and all of it is shown.
+    fileprivate var wholeValue: JSONValue? {
+        switch content {
+        case .note: return nil
+        case .leaf(let before, let after):
+            guard before == nil || after == nil, let value = before ?? after, value == Value(json: value.json) else {
+                return nil
+            }
+            return value.json
+        case .items(let items):
+            let values: [JSONValue] = items.compactMap(\.wholeValue)
+            return values.count == items.count ? .array(values) : nil
+        case .members(let members):
+            var object = JSONObject()
+            for member in members { object[member.key] = member.value.wholeValue }
+            return object.count == members.count ? .object(object) : nil
+        }
     }
 }

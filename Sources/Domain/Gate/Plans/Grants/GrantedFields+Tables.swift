@@ -18,7 +18,7 @@ extension GrantedFields {
         identity,
         HarmlessField(
             """
-            stdin stdinOnce tty resizePolicy/** securityContext/allowPrivilegeEscalation volumeMounts/*/subPathExpr
+            resizePolicy/** securityContext/allowPrivilegeEscalation volumeMounts/*/subPathExpr
             lifecycle/*/exec/command/* lifecycle/*/sleep/seconds lifecycle/*/httpGet/path lifecycle/*/httpGet/port
             lifecycle/*/httpGet/scheme lifecycle/stopSignal env/*/valueFrom/secretKeyRef/* envFrom/*/secretRef/* resources/claims/**
             """),

@@ -75,6 +75,8 @@ enum HarmlessJobs {
                 volumeMounts/*/name volumeMounts/*/mountPath volumeMounts/*/readOnly volumeMounts/*/subPath
                 securityContext/capabilities/drop/* securityContext/readOnlyRootFilesystem
                 """),
+            // `kubectl run -i` sets them. Input reaches the container only through an attach, which is judged like an exec.
+            HarmlessField("stdin stdinOnce tty"),
             // The only devices allowed are those that bounds count.
             HarmlessField(
                 """

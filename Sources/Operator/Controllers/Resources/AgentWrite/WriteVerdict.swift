@@ -114,6 +114,11 @@ struct WriteVerdict: Sendable {
                     "Interlock: nothing limits how long these GPUs run. If they may run too long, set an end with: \(command)"
                 ] : []
         }
+        if change.verb == .create, write.write.target.kind == .job {
+            return [
+                "Nothing limits how long these GPUs run. With a short spec.activeDeadlineSeconds, the Job may need no approval."
+            ]
+        }
         let how: String =
             change.verb == .create
             ? "give it the annotation \(InterlockKey.lease), such as 4h" : "first run: \(command)"
