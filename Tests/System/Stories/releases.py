@@ -894,6 +894,23 @@ class ChartStory(ReleaseStory):
         self.save(server, budget, self.hook)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart)
 
+    def protected_release(self):
+        """The budget of a release blocks neither the cleanup of its failed install nor its approved uninstall."""
+        spec = {"minAvailable": 1, "selector": self.web["spec"]["selector"]}
+        failing = self.workload("Deployment", "failing", 1, 0)
+        container = failing["spec"]["template"]["spec"]["containers"][0]
+        container["image"] += "-bad"
+        items = self.web, make("PodDisruptionBudget", "web", self.name, spec=spec), self.hook, failing
+        self.save(*items)
+        self.expect("has been uninstalled", "install", "web", self.chart, "--atomic", "--timeout", "15s")
+        container["image"] = "example.com/model:1"
+        self.save(*items)
+        self.expect("STATUS: deployed", "install", "web", self.chart, "--wait")
+        task = re.search(r"interlock wait (helm-\S+)", text := self.helm("uninstall", "web"))
+        require(task, f"helm uninstall made no request: {text}")
+        self.admit(make("AgentTask", task[1], self.name))
+        require('release "web" uninstalled' in (text := self.helm("uninstall", "web")), f"helm uninstall: {text}")
+
     def budget_hook(self):
         self.own_budget(**{"helm.sh/hook": "pre-upgrade"})
 

@@ -4,6 +4,7 @@ import contextlib
 import functools
 import http.client
 import ssl
+from concurrent.futures import ThreadPoolExecutor
 
 from api import Failure, make, require, until
 from team import Team, patiently
@@ -186,6 +187,39 @@ class WriteStory(Team):
             plan = " ".join(self.interlock("why", task, check=False).split())
             require(cost in plan, f"the approver reads: {plan}")
         self.note = "both plans had the whole cost"
+
+    def protect(self, name, least, *roles):
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": list(roles)}]}
+        spec = {"minAvailable": least, "selector": selector}
+        budget = self.person.create(make("PodDisruptionBudget", name, self.name, spec=spec))
+        until("its pods are ready", lambda: self.status(budget).get("currentHealthy", 0) >= least)
+        return budget
+
+    def protected_work(self):
+        """A person's disruption budget holds the agent's own workload, whichever write stops it."""
+        for kind in "Deployment", "StatefulSet", "Job", "Pod", "CronJob":
+            item, words = self.workload(kind, kind.lower(), gpus=0), f"PodDisruptionBudget {kind.lower()} requires"
+            patiently(functools.partial(self.agent.create, item))
+            budget = self.protect(kind.lower(), 1 if kind == "Pod" else 2, kind.lower())
+            for spec in [{"suspend": True}, {"parallelism": 1}] if kind == "Job" else []:
+                self.refused(functools.partial(self.agent.patch, item, {"spec": spec}), words)
+            self.refused(functools.partial(self.agent.delete, item), words)
+            self.person.delete(budget)
+            patiently(functools.partial(self.agent.delete, item))
+        self.note = "the budgets held"
+
+    def protected_pair(self):
+        """Either deletion leaves enough pods, but not both."""
+        items = [self.workload("Deployment", name, gpus=0) for name in "ab"]
+        for item in items:
+            patiently(functools.partial(self.agent.create, item))
+        budget = self.protect("both", 2, "a", "b")
+        until("all pods are ready", lambda: self.status(budget)["currentHealthy"] == 4)
+        with self.world.uptime, ThreadPoolExecutor() as pool:
+            patiently(lambda: self.agent.patch(items[0], {"metadata": {"labels": {"probe": "1"}}}))
+            errors = [str(sent.exception()) for sent in [pool.submit(self.agent.delete, item) for item in items]]
+        require(sum("both requires 2" in text for text in errors) == 1, f"concurrent deletions: {errors}")
+        self.note = "one deletion has waited"
 
     def single_runs(self):
         """`kubectl run -i` needs no person, and an approver reads only what the agent wrote."""

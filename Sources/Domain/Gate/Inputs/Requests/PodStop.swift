@@ -22,6 +22,12 @@ package struct PodStop: Sendable, Hashable {
     var restored: Int = 0
     /// Whether a reloader is about to give the workload a new template, whatever other writes do to its spec.
     var isRestart: Bool = false
+    /// Set if the change may yet be refused for this loss. It then counts only where it makes a verdict stricter.
+    var isOnlyForBudgets: Bool = false
+
+    var onlyForBudgets: PodStop {
+        PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isOnlyForBudgets: true)
+    }
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 

@@ -41,11 +41,20 @@ extension EffectSearch {
         if loss.kind == .statefulSet, loss.cause == .rollout, !loss.turnover.stopped.isEmpty {
             _ = answer(to: .budgets)
         }
-        // A budget does not hold a workload that is deleted.
-        guard loss.turnover.remaining < loss.baseline.remaining || (isRelabeled && !loss.turnover.stopped.isEmpty),
-            !isDeletion || loss.cause == .deletion
+        guard loss.turnover.remaining < loss.baseline.remaining || (isRelabeled && !loss.turnover.stopped.isEmpty)
         else { return }
         for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: labels) }
+    }
+
+    /// For pods that nothing replaces. An agent may stop its own, unless a disruption budget says that somebody needs them.
+    mutating func judgeBudgets(of pods: [PodTurnover.Pod], keeping kept: Int = 0) {
+        guard pods.count > kept else { return }
+        let loss = PodLoss(
+            cause: change.kind == .pod ? .deletion : .fewerReplicas, kind: change.kind, pods: pods,
+            turnover: PodTurnover(stopping: pods, remaining: kept),
+            baseline: PodTurnover(stopping: [], remaining: pods.count), replicas: kept)
+        stop = PodStop(loss, of: change)?.onlyForBudgets
+        for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
     }
 
     /// Nil if the workload keeps working.
@@ -78,7 +87,7 @@ extension EffectSearch {
         let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
         guard lost > 0 else { return }
         // The status of a budget lags behind a series of writes, so the pods are counted here.
-        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:]).filter {
+        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], forBudget: true).filter {
             selector.selects($0.labels)
         }
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
@@ -155,6 +164,9 @@ extension EffectSearch {
     /// Whether a pod is the target of the change, or belongs to it.
     func isOfTarget(_ pod: PodView) -> Bool {
         if change.kind == .pod { return pod.uid == change.targetUID }
+        if change.kind == .cronJob {
+            return pod.workload.map { $0.kind == "Job" && change.runningJobs.contains($0.name) } == true
+        }
         if change.adoptionQuery != nil { return change.after?["selector"].selects(pod.labels) == true }
         // The owners of an operator's pods are unknown, so they are recognized by the labels of its template.
         guard change.revisionQuery != nil else {
@@ -187,7 +199,7 @@ extension ChangeRequest {
     ///
     /// - Parameter recent: of other requests.
     /// - Returns: also the stops of its own changes, for other requests. A change that loses work has none, because it waits for
-    ///   a person, and must not make another request look harmless.
+    ///   a person, and must not make another request look harmless. The requester's own work can go unasked, so budgets count it.
     package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
         request: ChangeRequest, stops: [PodStop]
     ) {
@@ -201,7 +213,8 @@ extension ChangeRequest {
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
             earlier += own
-            if !search.found.contains(where: { $0.effect.type == .workLost }) { stops += own }
+            let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
+            if losses.allSatisfy(\.isOwnWork) { stops += losses.isEmpty ? own : own.map(\.onlyForBudgets) }
         }
         return (request, stops)
     }

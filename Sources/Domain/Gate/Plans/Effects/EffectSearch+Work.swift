@@ -21,9 +21,10 @@ extension EffectSearch {
         let pod = PodView(["status": status])
         guard pod.isWorking else { return isDeletion ? markAsCleanup() : () }
         guard let owner = change.state.owner, AllowedAction.replacingOwners.contains(owner) else {
-            return add(
+            add(
                 .workLost, isDeletion ? "stops a running pod that nothing replaces" : "restarts a running container",
                 isOwnWork: true)
+            return judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
         }
         guard pod.isReady else { return }
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
@@ -62,6 +63,9 @@ extension EffectSearch {
             let verb: String =
                 isDeletion || isSuspended || change.after?["parallelism"] == 0 ? "stops" : "can stop a part of"
             add(.workLost, "\(verb) a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
+            judgeBudgets(
+                of: all.filter(\.isServing).map(PodTurnover.Pod.init),
+                keeping: isDeletion || isSuspended ? 0 : change.after?["parallelism"].podCount ?? 0)
         } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {
@@ -91,12 +95,16 @@ extension EffectSearch {
                 .workLost,
                 "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))")
         }
+        // A grant accepts no loss from this deletion, but no budget holds the work of a grant.
+        guard !change.runningJobs.isEmpty, change.state.grantedUIDs?.contains(uid) != true else { return }
+        let all: [PodView] = pods(labelled: PodView.template(in: change.before).labels)
+        judgeBudgets(of: all.filter { $0.isServing && isOfTarget($0) }.map(PodTurnover.Pod.init))
     }
 
     /// With the policy `Replace`, the next start of a schedule deletes the Job that still runs.
     mutating func searchCronJob() {
         guard change.after?["concurrencyPolicy"] == "Replace" else { return }
-        if change.runningJobs > 0, change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Replace" {
+        if !change.runningJobs.isEmpty, change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Replace" {
             return add(.workLost, "can replace its running Job")
         }
         /// A run without a deadline is taken to last a week. Nil if the schedule cannot be read.
@@ -205,8 +213,8 @@ extension TargetChange {
     /// Whether it lets an autoscaler go lower, which changes no field of the workload.
     var lowersMinimum: Bool { through != nil && state.minReplicasAfter ?? .max < state.minReplicasBefore ?? 0 }
 
-    /// Of a CronJob.
-    var runningJobs: Int { state.status?["active"]?.arrayValue?.count ?? 0 }
+    /// The names of those of a CronJob.
+    var runningJobs: [String] { (state.status?["active"]?.arrayValue ?? []).map { $0["name"]?.stringValue ?? "" } }
 
     /// Whether a CronJob gets a start that it did not have. One that lies in the past is made up at once.
     var canStartRunEarlier: Bool {

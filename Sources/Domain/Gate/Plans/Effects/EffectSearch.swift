@@ -122,9 +122,11 @@ struct EffectSearch {
         return nil
     }
 
-    mutating func pods(labelled labels: [String: String] = [:]) -> [PodView] {
+    mutating func pods(labelled labels: [String: String] = [:], forBudget: Bool = false) -> [PodView] {
         let listed: [PodView] = (answer(to: .pods(labels)) ?? []).map(PodView.init)
-        return change.state.otherStops.filter { !$0.isAbout(change) }.reduce(listed) {
+        return change.state.otherStops.filter { !$0.isAbout(change) && (forBudget || !$0.isOnlyForBudgets) }.reduce(
+            listed
+        ) {
             $1.applied(to: $0, sparing: change.targetUID)
         }
     }

@@ -12,7 +12,7 @@ extension DecodedChange {
     ///   - earlier: the room that its lease has.
     func peak(at size: LeasedSize, after earlier: LeasedSize?) -> LeasedSize {
         guard let earlier, change.before != nil else { return size }
-        if change.kind == .cronJob { return change.runningJobs > 0 ? size.combined(with: earlier, by: max) : size }
+        if change.kind == .cronJob { return change.runningJobs.isEmpty ? size : size.combined(with: earlier, by: max) }
         // KubeRay ignores a change of the cluster in a RayJob that has started.
         if change.kind.name == "RayJob", size.pods > 0, change.staysUnsuspended {
             return size.combined(with: earlier, by: max)
