@@ -4,6 +4,7 @@ import json
 import re
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from api import Refusal, documents, make, require, run, until
@@ -909,6 +910,19 @@ class ChartStory(ReleaseStory):
         task = re.search(r"interlock wait (helm-\S+)", text := self.helm("uninstall", "web"))
         require(task, f"helm uninstall made no request: {text}")
         self.admit(make("AgentTask", task[1], self.name))
+        require('release "web" uninstalled' in (text := self.helm("uninstall", "web")), f"helm uninstall: {text}")
+
+    def halted_cleanup(self):
+        """A halt stops the removal of a failed install, and Helm prints why, and what to run afterward."""
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.web)
+        with ThreadPoolExecutor() as pool:
+            install = pool.submit(self.helm, "install", "web", self.chart, "--atomic", "--timeout", "30s")
+            until("its pod exists", lambda: self.observer.running(self.name, "work"), seconds=600)
+            self.world.interlock("halt", self.policy, "-m", "incident", "--yes")
+        text = install.result()
+        require("has halted agents" in text and "helm uninstall web" in text, f"helm install: {text}")
+        self.world.interlock("resume", self.policy, "--yes")
         require('release "web" uninstalled' in (text := self.helm("uninstall", "web")), f"helm uninstall: {text}")
 
     def budget_hook(self):

@@ -6,7 +6,7 @@ import http.client
 import ssl
 from concurrent.futures import ThreadPoolExecutor
 
-from api import Failure, make, require, until
+from api import Failure, make, require, run, until
 from team import Team, patiently
 
 
@@ -220,6 +220,44 @@ class WriteStory(Team):
             errors = [str(sent.exception()) for sent in [pool.submit(self.agent.delete, item) for item in items]]
         require(sum("both requires 2" in text for text in errors) == 1, f"concurrent deletions: {errors}")
         self.note = "one deletion has waited"
+
+    def emptied_budget(self):
+        """Whoever accepts two ready pods under a shared budget has not accepted that none is left."""
+        for name, is_deletion in ("deleted", True), ("scaled", False):
+            own, other = (self.workload("Deployment", role, gpus=0) for role in (name, f"{name}-peer"))
+            patiently(functools.partial(self.agent.create, own))
+            self.person.create(other)
+            self.protect(name, 4, name, f"{name}-peer")
+            send = functools.partial(self.agent.delete, own)
+            if not is_deletion:
+                send = functools.partial(self.agent.patch, own, {"spec": {"replicas": 0}})
+            self.admit(make("AgentTask", self.refused(send, "leaves 2 ready pods"), self.name))
+            self.person.delete(other)
+            until("its pods are gone", lambda name=name: not self.observer.running(self.name, f"{name}-peer"))
+            self.refused(send, "leaves 0 ready pods")
+        self.note = "the last ready pods stayed"
+
+    def owned_objects(self):
+        """The garbage collector would delete a person's objects together with the agent's own."""
+        run("kubectl", "create", "role", "claims", "-n", self.name, "--verb=list", "--resource=persistentvolumeclaims")
+        account = "--serviceaccount=interlock-system:interlock"
+        run("kubectl", "create", "rolebinding", "claims", "-n", self.name, "--role=claims", account)
+        storage = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        cases = [
+            (make("ConfigMap", "root", self.name), self.workload("Deployment", "web", 1, 0), "Deployment web"),
+            (self.workload("Deployment", "first", 1, 0), self.workload("Pod", "second", gpus=0), "Pod second"),
+            (self.workload("Pod", gpus=0), make("PersistentVolumeClaim", "db", self.name, spec=storage), "volume db"),
+        ]
+        for item, dependent, words in cases:
+            owner = patiently(functools.partial(self.agent.create, item))
+            reference = {key: owner[key] for key in ("apiVersion", "kind")}
+            reference |= {key: owner["metadata"][key] for key in ("name", "uid")}
+            dependent["metadata"]["ownerReferences"] = [reference]
+            self.person.create(dependent)
+            self.refused(functools.partial(self.agent.delete, item), f"{words}, which it owns")
+            self.person.patch(dependent, {"metadata": {"ownerReferences": None}})
+            patiently(functools.partial(self.agent.delete, item))
+        self.note = "the dependents stayed"
 
     def single_runs(self):
         """`kubectl run -i` needs no person, and an approver reads only what the agent wrote."""

@@ -27,4 +27,6 @@ struct FoundEffect: Sendable, Hashable {
     var cause: String = ""
     /// For a ConfigMap: the workloads that use it, such as `Deployment web`.
     var users: [String] = []
+    /// Whether it stops workloads that are no part of the target, which not even a grant allows.
+    var reachesOthers: Bool = false
 }

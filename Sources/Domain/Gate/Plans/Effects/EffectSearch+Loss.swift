@@ -129,7 +129,7 @@ extension EffectSearch {
         let leaves: String = loss.isCertain && loss.cause != .rollout ? "leaves" : "can leave"
         add(
             .workLost,
-            "\(leaves) \(NumberText.count(left, "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"
+            "\(leaves) \(PlannedEffect.shortage(max(0, left))) \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"
         )
     }
 
@@ -174,6 +174,11 @@ extension EffectSearch {
         }
         return pod.workload ?? ("", "") == (change.kind.name, change.target)
     }
+}
+
+extension PlannedEffect {
+    /// The words for a disruption budget that is not met. A stored plan has only its text to show that no pod is left.
+    static func shortage(_ left: Int) -> String { "\(NumberText.count(left, "ready pod")) where PodDisruptionBudget" }
 }
 
 extension PodStop {

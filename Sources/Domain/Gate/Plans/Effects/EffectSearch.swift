@@ -56,6 +56,8 @@ struct EffectSearch {
 
     private mutating func searchExisting() {
         searchClaims(from: change.before)
+        // Last, because the other searches wait until nothing is left to read.
+        defer { searchDependents() }
         guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
         guard change.through == nil else { return kinds.mayRunPods(change.kind) ? searchWorkload() : () }
         switch change.kind {
@@ -95,12 +97,14 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = []
+        users: [String] = [], reachesOthers: Bool = false
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
         if !found.contains(where: { $0.effect == effect }) {
-            found.append(FoundEffect(effect: effect, isOwnWork: isOwnWork, cause: cause, users: users))
+            found.append(
+                FoundEffect(
+                    effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers))
         }
     }
 

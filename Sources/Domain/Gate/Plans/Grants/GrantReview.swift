@@ -115,6 +115,7 @@ struct GrantReview {
     /// the ConfigMaps of a workload that somebody has taken over.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
         if change.kind == .cronJob, change.operation == .delete { return !found.isOwnWork }
+        if found.reachesOthers { return true }
         // What a creation stops was there before it.
         if includesTakenOver(found.users) || (change.before == nil && found.effect.type == .workLost) { return true }
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown

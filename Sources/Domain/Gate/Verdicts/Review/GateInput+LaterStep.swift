@@ -35,7 +35,12 @@ extension GateInput {
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
                 if found.isOwnWork, effect.isOutage != true || !keepsReplicas { return false }
                 // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
-                let known: Set<String> = Set(shown.filter { $0.text.hasPrefix(found.cause) }.flatMap(\.degrees))
+                var known: Set<String> = Set(shown.filter { $0.text.hasPrefix(found.cause) }.flatMap(\.degrees))
+                // Helm writes the workloads of one budget in any order, so any of them can be the last.
+                if plan.changes.contains(where: { !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget) })
+                {
+                    known.insert(PlannedEffect.budgetOutage)
+                }
                 // The plans of earlier releases have only the text of an outage.
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !known.isSuperset(of: effect.degrees) && !shown.contains { $0.text == effect.text }

@@ -99,5 +99,12 @@ extension PlanStatus {
 
 extension PlannedEffect {
     /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
-    var degrees: [String] { [type.rawValue] + (isOutage == true ? ["Outage"] : []) }
+    var degrees: [String] {
+        [type.rawValue] + (isOutage == true ? ["Outage"] : []) + (emptiesBudget ? [Self.budgetOutage] : [])
+    }
+
+    /// No ready pod is left among all the workloads of a disruption budget.
+    static let budgetOutage: String = "BudgetOutage"
+
+    var emptiesBudget: Bool { text.contains(" " + Self.shortage(0)) }
 }

@@ -56,7 +56,7 @@ struct WriteJudge: Sendable {
         let isAudited = policies.audits(write.request.changes[0], of: write.request)
         var verdict: WriteVerdict
         if let stop = stop(of: write, by: policies) {
-            verdict = stop
+            verdict = review.isOfHelmHistory ? write.refusalOfRecord(stop) : stop
         } else if review.isOfHelmHistory {
             do { verdict = try await self.verdict(onHistory: write) } catch {
                 verdict = WriteVerdict(failingWith: error)

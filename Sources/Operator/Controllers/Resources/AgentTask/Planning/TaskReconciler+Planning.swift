@@ -103,7 +103,9 @@ extension TaskReconciler {
             guard update.status.phase == .awaitingApproval else { return update }
             if writesTargets, dryRuns.cover(task.spec.allChanges, as: self.targets(of: task)) {
                 memory[waitingPlan: task.key] = WaitingPlan(of: task, dryRuns: dryRuns, from: inputs)
-            } else if targets.contains(where: { !$0.kind.isOwn && $0.operation != .run })
+            } else if targets.contains(where: {
+                !$0.kind.isOwn && ($0.operation != .run || task.spec.isAppliedByRequester)
+            })
                 || !context.cluster.grants(in: task.metadata.namespace).isEmpty
             {
                 update.outcome = update.outcome.atLatest(after: renewalInterval)

@@ -115,15 +115,17 @@ extension WriteJudge {
     {
         var whole: AgentWrite = record.standing(
             for: writes, rollback: rollback, addingVolumes: addingVolumes, titled: title, in: context.cluster)
-        // Each update of a ConfigMap or a Secret needs the same lists of workloads.
-        let reloadable: [ObjectWrite] = whole.parts.filter { $0.target.kind.isReloadable && $0.verb == .update }
-        let shared: Neighbors? =
-            reloadable.count > 1
-            ? try await changes(of: reloadable[0], named: AgentWrite.name, in: whole).first?.state.neighbors : nil
+        // Each deletion, and each update of a ConfigMap or a Secret, needs the same lists of workloads.
+        var lists: [WriteVerb: Neighbors] = [:]
+        for (verb, parts) in Dictionary(grouping: whole.parts.filter(\.readsAllWorkloads), by: \.verb)
+        where parts.count > 1 {
+            let first: ObjectWrite = parts.first { ProtectedKinds.reason($0.target.kind) == nil } ?? parts[0]
+            lists[verb] = try await changes(of: first, named: AgentWrite.name, in: whole).first?.state.neighbors
+        }
         let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
-            [whole] in
+            [whole, lists] in
             try await changes(
-                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.target.kind.isReloadable ? shared : nil)
+                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.readsAllWorkloads ? lists[$0.0.verb] : nil)
         }
         // Only the workload of an autoscaler tells whether it has volumes, and the names of the writes depend on that.
         let scalers: [Int] = writes.indices.filter {
@@ -271,6 +273,10 @@ extension WriteJudge {
     }
 }
 
+extension ObjectWrite {
+    fileprivate var readsAllWorkloads: Bool { verb == .delete || (verb == .update && target.kind.isReloadable) }
+}
+
 extension AgentTask {
     /// Whether the target of an admitted step has changed in a field that the plan does not show. The task will fail when its
     /// controller sees that, so no command may begin under it.
@@ -297,6 +303,18 @@ extension AgentWrite {
             return "helm uninstall \(release.name) -n \(namespace)"
         }
         return revision.map { "helm rollback \(release.name) \($0) -n \(namespace)" }
+    }
+
+    /// What stops every write of the agent, in the form that Helm prints for this record.
+    func refusalOfRecord(_ stop: WriteVerdict) -> WriteVerdict {
+        guard helmCommand == .uninstall else { return stop }
+        var verdict: WriteVerdict = stop
+        verdict.repeatsAsWarnings = true
+        if let command = helmRecovery(restoring: nil) {
+            verdict.advice.append(
+                "Helm cannot upgrade this failed install. When you may write again, remove it with: \(command)")
+        }
+        return verdict
     }
 
     var release: HelmCommands.Release {
