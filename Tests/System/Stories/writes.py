@@ -259,6 +259,19 @@ class WriteStory(Team):
             patiently(functools.partial(self.agent.delete, item))
         self.note = "the dependents stayed"
 
+    def corrected_job(self):
+        """Nobody is asked about a Job that its agent has meanwhile run with a deadline."""
+        # The timer of a notification, or the ledger for an agent's first GPUs, would wake the task for another reason.
+        self.admin.patch(make("GuardPolicy", f"{self.name}-chat"), {"spec": {"escalateTo": None}})
+        self.leased("server", "1h")
+        job = self.workload("Job", "eval", size=1)
+        task = make("AgentTask", self.refused(lambda: self.agent.create(job), "interlock wait"), self.name)
+        until("it waits", lambda: self.status(task).get("phase") == "AwaitingApproval")
+        job["spec"]["activeDeadlineSeconds"] = 600
+        patiently(lambda: self.agent.create(job))
+        until("the request is outdated", lambda: "outdated" in self.status(task)["message"])
+        self.note = "the request has ended"
+
     def single_runs(self):
         """`kubectl run -i` needs no person, and an approver reads only what the agent wrote."""
         probe, mounted = self.workload("Pod", "probe", gpus=0), self.workload("Pod", "mounted", gpus=0)

@@ -130,30 +130,6 @@ struct WriteOutcomeTests {
         }
     }
 
-    @Test("nobody is asked about a Job that has meanwhile been created in another form")
-    func correctedJob() async throws {
-        try await WriteStage.run(policy: Self.asks) { stage in
-            try await stage.policy {
-                Self.asks(&$0)
-                $0.match.kinds = [.job]
-            }
-            let kind = TargetKind.job.inVersion1
-            let pod: JSONValue = ["restartPolicy": "Never", "containers": [["name": "main", "image": "eval:1"]]]
-            let job: JSONValue = [
-                "apiVersion": "batch/v1", "kind": "Job",
-                "metadata": ["name": "eval", "namespace": stage.namespace.json], "spec": ["template": ["spec": pod]],
-            ]
-            #expect(try await stage.ask("CREATE", about: "eval", kind, ["object": job]).refusal?.code == 403)
-            let task = try await stage.waitingTask()
-            try await stage.leases.clock.advance(by: .seconds(700))
-            try await ControllerCaches.catchUp()
-            _ = try await stage.cluster.access.create(
-                kind, in: stage.namespace, job.merging(patch: ["spec": ["activeDeadlineSeconds": 600]]))
-            try await stage.leases.clock.advance(by: .seconds(20))
-            #expect(try await stage.cluster.expectPhase(.failed, of: task.key).status.isOutdated)
-        }
-    }
-
     @Test("an approved write is outdated when a person scales its target")
     func scaledMeanwhile() async throws {
         try await WriteStage.run(policy: Self.asks) { stage in
