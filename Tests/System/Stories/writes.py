@@ -260,16 +260,14 @@ class WriteStory(Team):
         self.note = "the dependents stayed"
 
     def corrected_job(self):
-        """Nobody is asked about a Job that its agent has meanwhile run with a deadline."""
-        # The timer of a notification, or the ledger for an agent's first GPUs, would wake the task for another reason.
-        self.admin.patch(make("GuardPolicy", f"{self.name}-chat"), {"spec": {"escalateTo": None}})
-        self.leased("server", "1h")
+        """Nobody is asked about a Job that its agent has meanwhile run in another form."""
         job = self.workload("Job", "eval", size=1)
         task = make("AgentTask", self.refused(lambda: self.agent.create(job), "interlock wait"), self.name)
         until("it waits", lambda: self.status(task).get("phase") == "AwaitingApproval")
-        job["spec"]["activeDeadlineSeconds"] = 600
-        patiently(lambda: self.agent.create(job))
-        until("the request is outdated", lambda: "outdated" in self.status(task)["message"])
+        # It has no GPUs, because their spend can wake the task for another reason.
+        patiently(lambda: self.agent.create(self.workload("Job", "eval", size=1, gpus=0)))
+        with self.world.uptime:
+            until("the request is outdated", lambda: "outdated" in self.status(task)["message"], seconds=80)
         self.note = "the request has ended"
 
     def single_runs(self):
