@@ -18,7 +18,7 @@ extension ContractSuite {
                 | restartPolicy | terminationGracePeriodSeconds | volumes/\[\]/(?:name|configMap.*|emptyDir/(?:medium|sizeLimit))
                 | securityContext/(?:fsGroup|runAsUser|runAsGroup|runAsNonRoot)
                 | (?:containers|initContainers)/\[\]/ (?: name | image | imagePullPolicy | (?:command|args)/\[\] | workingDir
-                  | restartPolicy | terminationMessage(?:Path|Policy) | envFrom/\[\]/(?:prefix|configMapRef.*)
+                  | stdin(?:Once)? | tty | restartPolicy | terminationMessage(?:Path|Policy) | envFrom/\[\]/(?:prefix|configMapRef.*)
                   | env/\[\]/(?:name|value|valueFrom/(?:configMapKeyRef|fieldRef|resourceFieldRef).*)
                   | ports/\[\]/(?:containerPort|name|protocol) | volumeMounts/\[\]/(?:name|mountPath|readOnly|subPath)
                   | securityContext/(?:capabilities/drop/\[\]|readOnlyRootFilesystem|runAsUser|runAsGroup|runAsNonRoot)
