@@ -317,22 +317,47 @@ class RolloutStory(Team):
         until("the rollout has begun", lambda: self.status(first).get("unavailableReplicas") == 3)
         self.waits(lambda: self.agent.patch(second, {"spec": {"replicas": 3}}))
 
-    def preempting_pods(self):
-        """On a full node, the scheduler makes room for a pod by stopping one with a lower priority."""
+    def prepare_priorities(self):
+        """The story gets a node and a priority class with its name, and no GPU limit."""
         self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": None}})
         self.admin.create(node(self.name, {"fleet": self.name}))
         run("kubectl", "create", "priorityclass", self.name, "--value=1000")
+
+    def ranked_server(self, name, gpus, priority=None, memory="1Gi"):
+        item = self.workload("Deployment", name, 1, gpus, fleet=self.name)
+        pod = item["spec"]["template"]["spec"]
+        pod["priorityClassName"], pod["containers"][0]["resources"]["limits"]["memory"] = priority, memory
+        self.admin.create(item)
+        until(f"{name} is ready", lambda: self.status(item).get("readyReplicas"))
+        return item
+
+    def cordoned_room(self):
+        """The free GPUs of a node that is being drained are no room for new pods."""
+        self.prepare_priorities()
+        self.admin.create(node(f"{self.name}-spare", {"fleet": self.name}) | {"spec": {"unschedulable": True}})
+        self.ranked_server("db", 4)
+        urgent = self.ranked_server("chat", 2, self.name)
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.note = "no pod was preempted"
+
+    def taken_memory(self):
+        """A node has free GPUs, but another pod has the memory that goes with them."""
+        self.prepare_priorities()
+        self.ranked_server("db", 1, memory="1200Gi")
+        urgent = self.ranked_server("chat", 1, self.name, memory="400Gi")
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the memory is taken", lambda: self.status(urgent).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.note = "no pod was preempted"
+
+    def preempting_pods(self):
+        """On a full node, the scheduler makes room for a pod by stopping one with a lower priority."""
+        self.prepare_priorities()
         run("kubectl", "create", "priorityclass", f"{self.name}-patient", "--value=1000", "--preemption-policy=Never")
-
-        def server(name, gpus, priority=None):
-            item = self.workload("Deployment", name, 1, gpus, fleet=self.name)
-            item["spec"]["template"]["spec"]["priorityClassName"] = priority
-            self.admin.create(item)
-            until(f"{name} is ready", lambda: self.status(item).get("readyReplicas"))
-            return item
-
-        low, urgent = server("db", 3), server("chat", 2, self.name)
-        patient = server("batch", 1, f"{self.name}-patient")
+        low, urgent = self.ranked_server("db", 3), self.ranked_server("chat", 2, self.name)
+        patient = self.ranked_server("batch", 1, f"{self.name}-patient")
         patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
         until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")

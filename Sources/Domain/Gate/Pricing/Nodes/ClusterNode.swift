@@ -3,14 +3,15 @@ import JSON
 import KubeCore
 import Machines
 
-/// What decides the price of a Node, and which pods can run on it. Heartbeats, conditions and passing taints leave it
-/// equal.
+/// What decides the price of a Node, and which pods can run on it. Heartbeats and conditions leave it equal.
 package struct ClusterNode: Sendable, Hashable {
     package let name: String
     package let machine: NodeMachine
     package let origin: NodeOrigin
     let labels: NodeLabels
     let taints: [NodeTaint]
+    /// They change no price, but the node has no room for a pod that does not tolerate them.
+    let temporaryTaints: [NodeTaint]
     let capacity: PodRequests
     let createdAt: Timestamp?
 
@@ -35,7 +36,9 @@ package struct ClusterNode: Sendable, Hashable {
         self.labels = NodeLabels(labels)
         capacity = PodRequests(pod: ["resources": ["requests": object["status"]?["capacity"]?.value ?? [:]]])
         createdAt = metadata?.string(at: "creationTimestamp").flatMap(Timestamp.init(parsing:))
-        taints = NodeTaint.lasting(in: object["spec"]?["taints"]?.value)
+        let listed: JSONValue? = object["spec"]?["taints"]?.value
+        taints = NodeTaint.lasting(in: listed)
+        temporaryTaints = NodeTaint.temporary(in: listed, isCordoned: object["spec"]?["unschedulable"]?.value == true)
     }
 }
 

@@ -14,19 +14,25 @@ struct NodeTaint: Sendable, Hashable {
     ]
 
     /// - Parameter list: the taints of a Node, or of a NodePool's template.
-    static func lasting(in list: JSONValue?) -> [NodeTaint] {
+    static func lasting(in list: JSONValue?) -> [NodeTaint] { all(in: list).filter(\.isLasting) }
+
+    /// Those that keep pods off a Node only for now. A cordon counts before Kubernetes has added its taint.
+    static func temporary(in list: JSONValue?, isCordoned: Bool) -> [NodeTaint] {
+        let cordon = NodeTaint(key: "node.kubernetes.io/unschedulable", value: "", effect: "NoSchedule")
+        return all(in: list).filter { !$0.isLasting && $0 != cordon } + (isCordoned ? [cordon] : [])
+    }
+
+    private static func all(in list: JSONValue?) -> [NodeTaint] {
         let taints: [NodeTaint] = (list?.arrayValue ?? []).map { taint in
             NodeTaint(
                 key: taint["key"]?.stringValue ?? "", value: taint["value"]?.stringValue ?? "",
                 effect: taint["effect"]?.stringValue ?? "")
         }
-        return taints.filter(\.isLasting).sorted { ($0.key, $0.effect) < ($1.key, $1.effect) }
+        return taints.filter { $0.effect == "NoSchedule" || $0.effect == "NoExecute" }
+            .sorted { ($0.key, $0.effect) < ($1.key, $1.effect) }
     }
 
-    private var isLasting: Bool {
-        (effect == "NoSchedule" || effect == "NoExecute") && !key.hasSuffix("/agent-not-ready")
-            && !Self.passing.contains { key.hasPrefix($0) }
-    }
+    private var isLasting: Bool { !key.hasSuffix("/agent-not-ready") && !Self.passing.contains { key.hasPrefix($0) } }
 
     /// - Parameter toleration: an entry of a pod's `tolerations`.
     func isTolerated(by toleration: JSONValue) -> Bool {

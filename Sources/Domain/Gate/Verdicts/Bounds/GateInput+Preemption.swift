@@ -33,7 +33,7 @@ extension GateInput {
     }
 }
 
-/// The devices of a node that new pods can take without stopping any work.
+/// The devices, CPUs and memory of a node that new pods can take without stopping any work.
 private struct NodeRoom {
     private let node: ClusterNode
     private let holders: [PodSet]
@@ -43,22 +43,22 @@ private struct NodeRoom {
         self.node = node
         // A negative priority marks pods that exist to give way. The scheduler waits for those that are terminating.
         holders = pods.filter { $0.stopsWithin == nil }.map(\.template.set).filter { $0.priority?.value ?? 0 >= 0 }
-        free = holders.reduce(node.machine.evidence.capacity) {
-            $0.merging($1.devices.resources.mapValues(-), uniquingKeysWith: +)
+        free = holders.reduce(node.capacity.resources(with: node.machine.evidence.capacity)) {
+            $0.merging($1.requests.resources(with: $1.devices.resources).mapValues(-), uniquingKeysWith: +)
         }
     }
 
     func suits(_ set: PodSet) -> Bool {
         let (selection, requests): (NodeSelection, [String: Int]) = (set.placement.selection, set.devices.resources)
         return requests.allSatisfy { node.machine.evidence.capacity[$0.key] ?? 0 >= $0.value }
-            && selection.tolerates(node.taints, requesting: Set(requests.keys))
+            && selection.tolerates(node.taints + node.temporaryTaints, requesting: Set(requests.keys))
             && (selection.isTooLarge
                 || selection.terms.contains { $0.allSatisfy { $0.allows(node.label($0.key)) } })
     }
 
     /// - Returns: how many of the pods have found room.
     mutating func place(_ count: Int, of set: PodSet) -> Int {
-        let requests: [String: Int] = set.devices.resources
+        let requests: [String: Int] = set.requests.resources(with: set.devices.resources)
         let placed: Int = max(0, requests.reduce(count) { min($0, (free[$1.key] ?? 0) / max(1, $1.value)) })
         free.merge(requests.mapValues { -$0 * placed }, uniquingKeysWith: +)
         return placed
@@ -69,5 +69,11 @@ private struct NodeRoom {
             holder.priority?.value ?? 0 < priority
                 && holder.devices.resources.keys.contains { set.devices.resources[$0] != nil }
         }
+    }
+}
+
+extension PodRequests {
+    fileprivate func resources(with devices: [String: Int]) -> [String: Int] {
+        devices.merging(["cpu": milliCPUs, "memory": memoryMiB].filter { $0.value > 0 }) { $1 }
     }
 }
