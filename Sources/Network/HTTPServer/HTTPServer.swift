@@ -85,7 +85,7 @@ public final class HTTPServer: Sendable {
             .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
             .childChannelInitializer { [connections] channel in
                 guard connections.add(channel, limit: limit) else { return channel.close() }
-                return channel.eventLoop.makeCompletedFuture { try pipeline.configure(channel) }
+                return channel.eventLoop.makeCompletedFuture { try pipeline.configure(channel, among: connections) }
             }
             .bind(host: host, port: configuration.port)
             .get()

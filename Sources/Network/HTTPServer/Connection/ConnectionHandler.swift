@@ -25,21 +25,24 @@ final class ConnectionHandler: ChannelInboundHandler {
     let handler: @Sendable (HTTPServer.Request) async -> HTTPServer.Response
     let limits: HTTPServer.Limits
     private let budget: BodyBudget
+    private let connections: ConnectionRegistry
     let peerCertificate: (ChannelHandlerContext) -> [UInt8]?
     var phase = Phase.idle
     var context: ChannelHandlerContext?
-    var isDraining = false
+    /// Not taken from `Drain`, which reaches the connections one after another: once one is closed, all must know.
+    var isDraining: Bool { connections.isDraining }
     var isPumping = false
     var isPumpDue = false
     private var timer: Scheduled<Void>?
 
     init(
-        limits: HTTPServer.Limits, budget: BodyBudget,
+        limits: HTTPServer.Limits, budget: BodyBudget, connections: ConnectionRegistry,
         peerCertificate: @escaping (ChannelHandlerContext) -> [UInt8]? = { _ in nil },
         handler: @escaping @Sendable (HTTPServer.Request) async -> HTTPServer.Response
     ) {
         self.limits = limits
         self.budget = budget
+        self.connections = connections
         self.peerCertificate = peerCertificate
         self.handler = handler
     }
@@ -90,7 +93,6 @@ final class ConnectionHandler: ChannelInboundHandler {
             context.fireUserInboundEventTriggered(event)
             return
         }
-        isDraining = true
         switch phase {
         case .idle: close()
         case .responding(let writer): writer.endForShutdown()

@@ -21,7 +21,7 @@ struct ConnectionPipeline: Sendable {
         self.handler = handler
     }
 
-    func configure(_ channel: any Channel) throws {
+    func configure(_ channel: any Channel, among connections: ConnectionRegistry) throws {
         let pipeline = channel.pipeline.syncOperations
         if let tls { try pipeline.addHandler(TLSHandler(tls)) }
         if let onOtherProtocol { try pipeline.addHandler(OpeningWatcher(report: onOtherProtocol)) }
@@ -38,7 +38,7 @@ struct ConnectionPipeline: Sendable {
         let isTLS = tls != nil
         try pipeline.addHandler(
             ConnectionHandler(
-                limits: limits, budget: budget,
+                limits: limits, budget: budget, connections: connections,
                 peerCertificate: { context in isTLS ? Self.peerCertificate(context) : nil },
                 handler: handler))
     }

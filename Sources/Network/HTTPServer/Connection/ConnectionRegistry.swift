@@ -12,6 +12,8 @@ final class ConnectionRegistry: Sendable {
     // A mutex: event loops use it and cannot await an actor.
     private let state = Mutex(State())
 
+    var isDraining: Bool { state.withLock { $0.isDraining } }
+
     /// Registers the connection until it closes; `false` if there are too many, or the server is stopping.
     func add(_ channel: any Channel, limit: Int) -> Bool {
         let key = ObjectIdentifier(channel)
