@@ -343,14 +343,37 @@ class RolloutStory(Team):
         self.note = "no pod was preempted"
 
     def taken_memory(self):
-        """A node has free GPUs, but another pod has the memory that goes with them."""
+        """A node has free GPUs, but a pod without any has the memory that goes with them."""
         self.prepare_priorities()
-        self.ranked_server("db", 1, memory="1200Gi")
+        self.ranked_server("db", 0, memory="1200Gi")
         urgent = self.ranked_server("chat", 1, self.name, memory="400Gi")
         patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
         until("the memory is taken", lambda: self.status(urgent).get("readyReplicas") == 2)
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
+
+    def terminating_room(self):
+        """The scheduler does not wait for the room of a terminating pod with the same priority."""
+        self.prepare_priorities()
+        self.ranked_server("db", 4)
+        urgent = self.ranked_server("chat", 2, self.name)
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat")
+        self.refused(lambda: self.agent.delete(make("Pod", pod["metadata"]["name"], self.name)), "preempt up to 1")
+        self.note = "no pod was preempted"
+
+    def filled_node(self):
+        """An approval from a time when the node had room does not cover a preemption."""
+        self.prepare_priorities()
+        urgent = self.ranked_server("chat", 2, self.name)
+        patch = {"metadata": {"annotations": {"example.com/commit": "2"}}, "spec": {"replicas": 2}}
+        task = self.refused(lambda: self.agent.patch(urgent, patch), "interlock wait")
+        self.admit(make("AgentTask", task, self.name))
+        self.ranked_server("db", 6)
+        self.admit(make("AgentTask", self.refused(lambda: self.agent.patch(urgent, patch), "preempt up to"), self.name))
+        patiently(lambda: self.agent.patch(urgent, patch))
+        self.note = "the preemption had its own approval"
 
     def preempting_pods(self):
         """On a full node, the scheduler makes room for a pod by stopping one with a lower priority."""

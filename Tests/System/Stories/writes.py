@@ -237,27 +237,69 @@ class WriteStory(Team):
             self.refused(send, "leaves 0 ready pods")
         self.note = "the last ready pods stayed"
 
-    def owned_objects(self):
-        """The garbage collector would delete a person's objects together with the agent's own."""
+    def open_claims(self):
         run("kubectl", "create", "role", "claims", "-n", self.name, "--verb=list", "--resource=persistentvolumeclaims")
         account = "--serviceaccount=interlock-system:interlock"
         run("kubectl", "create", "rolebinding", "claims", "-n", self.name, "--role=claims", account)
+
+    def claim(self, name):
         storage = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-        cases = [
+        return make("PersistentVolumeClaim", name, self.name, spec=storage)
+
+    def create_dependent(self, dependent, owner, is_controller=False):
+        reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"controller": is_controller}
+        reference |= {key: owner["metadata"][key] for key in ("name", "uid")}
+        dependent["metadata"]["ownerReferences"] = [reference]
+        self.person.create(dependent)
+
+    def expect_owner_to_wait(self, item, dependent, words, is_controller=False):
+        self.create_dependent(dependent, patiently(lambda: self.agent.create(item)), is_controller)
+        self.refused(lambda: self.agent.delete(item), f"{words}, which it owns")
+        self.person.patch(dependent, {"metadata": {"ownerReferences": None}})
+        patiently(lambda: self.agent.delete(item))
+        self.note = "the dependents stayed"
+
+    def owned_objects(self):
+        """The garbage collector would delete a person's objects together with the agent's own."""
+        self.open_claims()
+        for case in (
             (make("ConfigMap", "root", self.name), self.workload("Deployment", "web", 1, 0), "Deployment web"),
             (self.workload("Deployment", "first", 1, 0), self.workload("Pod", "second", gpus=0), "Pod second"),
-            (self.workload("Pod", gpus=0), make("PersistentVolumeClaim", "db", self.name, spec=storage), "volume db"),
-        ]
-        for item, dependent, words in cases:
-            owner = patiently(functools.partial(self.agent.create, item))
-            reference = {key: owner[key] for key in ("apiVersion", "kind")}
-            reference |= {key: owner["metadata"][key] for key in ("name", "uid")}
-            dependent["metadata"]["ownerReferences"] = [reference]
-            self.person.create(dependent)
-            self.refused(functools.partial(self.agent.delete, item), f"{words}, which it owns")
-            self.person.patch(dependent, {"metadata": {"ownerReferences": None}})
-            patiently(functools.partial(self.agent.delete, item))
-        self.note = "the dependents stayed"
+            (self.workload("Pod", gpus=0), self.claim("db"), "volume db"),
+        ):
+            self.expect_owner_to_wait(*case)
+
+    def set_owner(self):
+        """A StatefulSet can own a claim that is not from its templates."""
+        self.open_claims()
+        self.expect_owner_to_wait(self.workload("StatefulSet", gpus=0), self.claim("db"), "volume db")
+
+    def controlling_owner(self):
+        """An operator can name its own Deployment as the controller of a workload."""
+        owner, dependent = self.workload("Deployment", "operator", 1, 0), self.workload("StatefulSet", "db", 1, 0)
+        self.expect_owner_to_wait(owner, dependent, "StatefulSet db", is_controller=True)
+
+    def finished_owner(self):
+        """Deleting a finished pod is no clean-up while it owns a running one."""
+        driver = self.workload("Pod", "driver", gpus=0)
+        self.create_dependent(self.workload("Pod", "worker", gpus=0), self.person.create(driver))
+        until("it runs", lambda: self.status(driver)["phase"] == "Running")
+        self.world.kubelets.stalled.add((self.name, "driver"))
+        self.world.kubelets.finish(self.admin.get(driver))
+        until("it has finished", lambda: self.status(driver)["phase"] == "Succeeded")
+        self.refused(lambda: self.agent.delete(driver), "Pod worker, which it owns")
+        self.note = "the worker stayed"
+
+    def later_dependent(self):
+        """Whoever accepts the loss of one volume has not accepted that of another."""
+        self.open_claims()
+        item = self.workload("Deployment", gpus=0)
+        owner = patiently(lambda: self.agent.create(item))
+        for name, words in ("scratch", "volume scratch"), ("results", "volumes results and scratch"):
+            self.create_dependent(self.claim(name), owner)
+            self.admit(make("AgentTask", self.refused(lambda: self.agent.delete(item), words), self.name))
+        patiently(lambda: self.agent.delete(item))
+        self.note = "both volumes were shown"
 
     def corrected_job(self):
         """Nobody is asked about a Job that its agent has meanwhile run in another form."""

@@ -39,6 +39,7 @@ public struct Commitments: Sendable {
     public var workloads: [CountedWorkload] = []
     /// The pods and workloads that exist, whoever created them.
     package var existing: WorkloadInventory = .empty
+    package var nodeLoads: NodeLoads = NodeLoads()
     /// The workloads that Interlock will end.
     package var leases: [WorkloadLease] = []
     /// What the running grants can still spend.
@@ -59,7 +60,7 @@ public struct Commitments: Sendable {
     }
 
     /// Whether both certainly have the same content. An admission skips its second verdict on this, so it must compare
-    /// every property that is not derived from the pools.
+    /// every property that is not derived from the pools. Node loads are left out, because no admission reserves them.
     func isSame(as other: Commitments) -> Bool {
         revision === other.revision && existing === other.existing && machines === other.machines
             && gpusHeld == other.gpusHeld && gpusHeldByWorkload == other.gpusHeldByWorkload

@@ -15,6 +15,7 @@ package struct ClusterWorkloads: Sendable {
     private var unused: UnusedNodes = UnusedNodes()
     private var forgottenBefore: Timestamp?
     private var unpriced: UnpricedPods = UnpricedPods()
+    package var nodeLoads: NodeLoadIndex = NodeLoadIndex()
     package private(set) var queues: Queues = Queues()
     package private(set) var unread: [UnreadWorkloads] = []
     /// The time from which every readable pod was seen; nil before their first list.
@@ -55,7 +56,8 @@ package struct ClusterWorkloads: Sendable {
 
     /// The pods, workloads or autoscalers of a kind.
     package func keys(of kind: TargetKind) -> Set<ObjectKey> {
-        var keys: Set<ObjectKey> = kind == .pod ? Set(unpriced.nodes.keys).union(unused.pending.keys) : []
+        var keys: Set<ObjectKey> =
+            kind == .pod ? Set(nodeLoads.nodesOfPods.keys).union(unpriced.nodes.keys).union(unused.pending.keys) : []
         for (namespace, workloads) in namespaces {
             let ids: [WorkloadID] = Array(workloads.objects.keys) + workloads.scalers.keys
             let names: [String] =

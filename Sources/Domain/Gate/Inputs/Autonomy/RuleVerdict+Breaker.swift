@@ -6,6 +6,13 @@ extension RuleVerdict {
     /// a policy may have waived.
     package var isOfOpenBreaker: Bool { code == Finding.breakerCode }
 
+    /// A preemption is no part of the impact, and no allowance waives it.
+    package var isAboutPreemption: Bool { code == Self.preemptionCode }
+
+    static let preemptionCode: String = "PreemptsPods"
+
     /// Whether a plan's impact explains it better than its message.
-    package func isExplained(by impact: Impact) -> Bool { kind == .highImpact && impact >= .high && !isOfOpenBreaker }
+    package func isExplained(by impact: Impact) -> Bool {
+        kind == .highImpact && impact >= .high && !isOfOpenBreaker && !isAboutPreemption
+    }
 }

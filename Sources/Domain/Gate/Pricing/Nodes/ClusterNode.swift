@@ -3,15 +3,14 @@ import JSON
 import KubeCore
 import Machines
 
-/// What decides the price of a Node, and which pods can run on it. Heartbeats and conditions leave it equal.
+/// What decides the price of a Node, and which pods can run on it. Heartbeats, conditions and passing taints leave it
+/// equal.
 package struct ClusterNode: Sendable, Hashable {
     package let name: String
     package let machine: NodeMachine
     package let origin: NodeOrigin
     let labels: NodeLabels
     let taints: [NodeTaint]
-    /// They change no price, but the node has no room for a pod that does not tolerate them.
-    let temporaryTaints: [NodeTaint]
     let capacity: PodRequests
     let createdAt: Timestamp?
 
@@ -36,9 +35,7 @@ package struct ClusterNode: Sendable, Hashable {
         self.labels = NodeLabels(labels)
         capacity = PodRequests(pod: ["resources": ["requests": object["status"]?["capacity"]?.value ?? [:]]])
         createdAt = metadata?.string(at: "creationTimestamp").flatMap(Timestamp.init(parsing:))
-        let listed: JSONValue? = object["spec"]?["taints"]?.value
-        taints = NodeTaint.lasting(in: listed)
-        temporaryTaints = NodeTaint.temporary(in: listed, isCordoned: object["spec"]?["unschedulable"]?.value == true)
+        taints = NodeTaint.lasting(in: object["spec"]?["taints"]?.value)
     }
 }
 

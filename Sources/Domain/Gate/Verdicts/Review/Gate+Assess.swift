@@ -50,11 +50,16 @@ extension Gate {
                 Finding.outsideOfGrant(grant: $0.task, until: $0.until)
             })
                 ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy)) ?? input.surgeBeyondGrant
-                ?? input.preemption
         {
             let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)
             requirements.append(requirement)
+        }
+        // It is a loss, so an approver must see it even if the change waits for another reason.
+        if !isAudited, let finding = input.preemption {
+            let (verdict, requirement) = BuiltInRules.approval(because: finding)
+            rules.append(verdict)
+            if requirements.isEmpty { requirements.append(requirement) }
         }
         let breaker = requirements.isEmpty ? input.openBreaker(among: findings.enforced.map(\.policy)) : nil
         if let breaker {

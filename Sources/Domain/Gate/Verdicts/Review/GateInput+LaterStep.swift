@@ -79,10 +79,10 @@ extension GateInput {
         return nil
     }
 
-    /// Why its new pods have no room beside the old ones now, under a GPU limit, in a grant or on the nodes; nil if they have.
+    /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
     package var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }
-        return (surge(beyondLimitsOf: enforcedPolicies) ?? surgeBeyondGrant ?? preemption).map {
+        return (surge(beyondLimitsOf: enforcedPolicies) ?? surgeBeyondGrant).map {
             BuiltInRules.approval(because: $0).0.message
         }
     }

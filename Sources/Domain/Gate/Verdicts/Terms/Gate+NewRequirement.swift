@@ -6,6 +6,7 @@ extension Gate {
     /// A requester has minutes to send its write. Policies and the cluster can change in that time.
     package static func newRequirement(of input: GateInput, since admitted: VerdictStatus) -> String? {
         if let cause = input.lostGrant { return cause }
+        if let message = input.unseenPreemption(beyond: admitted) { return message }
         let met: [RuleVerdict] = admitted.rules.filter { $0.decision == .requireApproval }
         return assess(input).verdict.rules.first { rule in
             guard rule.decision == .requireApproval else { return false }

@@ -26,7 +26,7 @@ extension PlanTerms {
                 change.effects.filter { $0.type == .dataLost || $0.type == .workLost }.flatMap(\.degrees).map {
                     "\(change.name) \($0)"
                 }
-            }.withoutRepetition
+            }.withoutRepetition + (verdicts.contains(where: \.isAboutPreemption) ? [RuleVerdict.preemptionCode] : [])
         drains = plan.changes.compactMap { change in
             guard let evictions = change.evictions else { return nil }
             var drain = Drain()
@@ -101,6 +101,8 @@ extension PlannedEffect {
     /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
     var degrees: [String] {
         [type.rawValue] + (isOutage == true ? ["Outage"] : []) + (emptiesBudget ? [Self.budgetOutage] : [])
+            // Anybody can add an owner to an object later, so an approval covers only the dependents that it names.
+            + (text.hasSuffix(Self.ownership) ? [text] : [])
     }
 
     /// No ready pod is left among all the workloads of a disruption budget.

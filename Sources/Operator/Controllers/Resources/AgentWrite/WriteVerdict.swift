@@ -63,7 +63,9 @@ struct WriteVerdict: Sendable {
                 $0.decision == .requireApproval && ($0.policy != RuleName.baseline || !isByImpact)
             }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
-            self.init(.approvalNeeded, because: reasons.isEmpty ? summary.impactText : reasons.joined(separator: "; "))
+            let preemption: [String] = isByImpact ? verdict.rules.filter(\.isAboutPreemption).map(\.message) : []
+            let all: [String] = (reasons.isEmpty ? [summary.impactText] : reasons) + preemption
+            self.init(.approvalNeeded, because: all.joined(separator: "; "))
             let approvers = Set(
                 result.assessment.requirements.map { $0.title(anybody: "a human with the approver role") }
             ).sorted().inWords

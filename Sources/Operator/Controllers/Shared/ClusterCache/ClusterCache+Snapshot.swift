@@ -81,7 +81,7 @@ extension ClusterCache {
             commitments.runningGrants[task.key] = task.status.grant
         }
         commitments.existing = existing
-        commitments.machines = existing.machines
+        (commitments.machines, commitments.nodeLoads) = (existing.machines, workloads.nodeLoads)
         for namespace in Set(commitments.workloads.map(\.namespace) + commitments.existing.namespaces).union(
             commitments.operations.map(\.namespace) + granted.map(\.key.namespace))
         {

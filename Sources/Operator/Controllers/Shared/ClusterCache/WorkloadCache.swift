@@ -86,6 +86,8 @@ final class WorkloadCache: Sendable {
         }
     }
 
+    var nodeLoads: NodeLoads { state.withLock { $0.workloads.nodeLoads.loads } }
+
     var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
     /// For reports on the controller's health. A decision must ask its snapshot, because this keeps changing.
@@ -169,6 +171,9 @@ final class WorkloadCache: Sendable {
         for listener in all.change where isNews { listener() }
         if let object { for listener in all.object { listener(object.kind, object.key) } }
     }
+
+    /// No total depends on them, so no listener is called.
+    func updateNodeLoads(_ change: (inout NodeLoadIndex) -> Void) { state.withLock { change(&$0.workloads.nodeLoads) } }
 
     private func reconfigure(_ change: (inout State) -> Void) {
         modify { state in

@@ -143,7 +143,9 @@ actor WorkloadRecorder {
         unlisted.remove(key)
         incomplete[key] = nil
         switch watched.role {
-        case .nodes: update(key) { [now = context.now()] in $0.set(ClusterNode(object), named: key.name, at: now) }
+        case .nodes:
+            cache.updateNodeLoads { $0.set(node: object, named: key.name) }
+            update(key) { [now = context.now()] in $0.set(ClusterNode(object), named: key.name, at: now) }
         case .nodePools:
             let metadata: JSONValue = [
                 "name": .string(key.name), "annotations": object["metadata"]?["annotations"]?.value ?? [:],
@@ -159,6 +161,7 @@ actor WorkloadRecorder {
                 return await record(withoutDevices: object, as: key)
             }
             var pod = pod(object, await self.template(template, key))
+            recordLoad(of: object, pod.template, as: key)
             // Karpenter launches a node for the pods that it evicts, although a Job may replace them only after that has left again.
             if let time = object.evictionTimeOfPod.flatMap(Timestamp.init(parsing:)) {
                 pod.waitsSince = time + .seconds(-10)
@@ -180,8 +183,10 @@ actor WorkloadRecorder {
 
     private func record(withoutDevices object: PackedJSON, as key: ObjectKey) async {
         var record: PodRecord?
+        let requests: PodTemplate = await template(object.requestsOfPod, key)
+        recordLoad(of: object, requests, as: key)
         if let node = object.nodeOfPod, cache.mayBeShared(node: node), object.keepsNode {
-            record = pod(object, await template(object.requestsOfPod, key))
+            record = pod(object, requests)
         } else if object.unschedulableTimeOfPod != nil, object.keepsNode, let selection = object.selectionOfPod {
             record = pod(object, await template(selection, key))
         }
@@ -193,6 +198,15 @@ actor WorkloadRecorder {
             return workloads.set(workloads.hasPod(key) ? nil : link, for: WorkloadID(.pod, key.name), in: key.namespace)
                 || hasChanged
         }
+    }
+
+    private func recordLoad(of pod: PackedJSON, _ template: PodTemplate, as key: ObjectKey) {
+        let occupant: NodeLoads.Occupant? = (pod.isFinishedPod ? nil : pod.nodeOfPod).map {
+            NodeLoads.Occupant(
+                on: $0, template, priority: pod.integer(at: "spec", "priority") ?? 0,
+                isTerminating: pod.string(at: "metadata", "deletionTimestamp") != nil)
+        }
+        cache.updateNodeLoads { $0.set(occupant, for: key) }
     }
 
     /// Records an object that costs nothing itself, but may stand between pods and their top owner.
@@ -215,11 +229,15 @@ actor WorkloadRecorder {
         let (id, now) = (WorkloadID(watched.kind, key.name), context.now())
         incomplete[key] = nil
         switch watched.role {
-        case .nodes: update(key) { $0.set(nil, named: key.name, at: now) }
+        case .nodes:
+            cache.updateNodeLoads { $0.set(node: nil, named: key.name) }
+            update(key) { $0.set(nil, named: key.name, at: now) }
         case .nodePools: update(key) { $0.set(nodePool: nil, named: key.name) }
         case .queues: set(queue: nil, for: key)
         case .autoscalers: update(key) { $0.set(nil, of: id, in: key.namespace) }
-        case .pods: update(key) { $0.delete(pod: key, at: now, lastSeen: lastSeen) }
+        case .pods:
+            cache.updateNodeLoads { $0.set(nil, for: key) }
+            update(key) { $0.delete(pod: key, at: now, lastSeen: lastSeen) }
         case .workloads, .owners: update(key) { $0.set(nil, for: id, in: key.namespace) }
         }
     }

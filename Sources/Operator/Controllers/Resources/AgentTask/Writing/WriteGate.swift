@@ -119,6 +119,8 @@ struct WriteGate: Sendable {
                 result = .differs(cause)
             } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
                 result = .held(message)
+            } else if let message = task.status.verdict.flatMap(input.unseenPreemption) {
+                result = .held(message)
             }
         } catch {
             result = .held(error.description)
