@@ -110,7 +110,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("partitioned-growth", "adopted-pods", "adopted-range")},
     **{name: Plot("rollout", name) for name in ("pending-surge", "unborn-surge")},
     **{name: Plot("rollout", name) for name in ("preempting-pods", "cordoned-room", "taken-memory")},
-    **{name: Plot("rollout", name) for name in ("terminating-room", "filled-node")},
+    **{name: Plot("rollout", name) for name in ("terminating-room", "filled-node", "default-class")},
     **{name: Plot("write", name) for name in ("set-owner", "controlling-owner", "finished-owner", "later-dependent")},
     **{name: Plot("write", name) for name in ("emptied-budget", "owned-objects", "corrected-job")},
     "pending-rollout": Plot("grant", "pending-rollout"),

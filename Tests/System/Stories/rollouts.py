@@ -352,6 +352,22 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
 
+    def default_class(self):
+        """Pods whose template names no class get the cluster's default, which outranks a batch class."""
+        self.prepare_priorities()
+        self.ranked_server("db", 4, self.name)
+        run("kubectl", "create", "priorityclass", f"{self.name}-default", "--value=2000", "--global-default")
+        try:
+            urgent = self.ranked_server("chat", 2)
+            patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+            until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)
+            words = f"class {self.name}-default may find no room"
+            self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), words)
+            self.refused(lambda: self.agent.create(self.workload("Job", gpus=1, fleet=self.name)), words)
+        finally:
+            run("kubectl", "delete", "priorityclass", f"{self.name}-default")
+        self.note = "no pod was preempted"
+
     def terminating_room(self):
         """The scheduler does not wait for the room of a terminating pod with the same priority."""
         self.prepare_priorities()

@@ -32,8 +32,8 @@ from writes import WriteStory
 
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12")
-# Its burst of writes takes both cores of a small machine, so the other stories would miss their deadlines.
-ALONE = ("many-roles",)
+# One takes both cores of a small machine with a burst of writes, and the other changes the priority of all new pods.
+ALONE = ("many-roles", "default-class")
 # Seconds before the set-up of a story, and between two restarts of the controller.
 SPACING, UPTIME = 2, 100
 # How long the controller remembers a deleted policy, with a margin.
@@ -111,7 +111,9 @@ def main():
                     break
                 with world.uptime:
                     world.restart_controller()
-            told += [pool.submit(tell, world, name, turn) for name in names if name in ALONE]
+            for name in (name for name in names if name in ALONE):
+                told.append(pool.submit(tell, world, name, turn))
+                wait(told)
     finally:
         world.stop()
     for crash in set(crashes):

@@ -51,7 +51,7 @@ final class WorkloadChange: Sendable {
     let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
-    /// The pods with a priority class that it starts beside those that run.
+    /// The pods with devices that it starts beside those that run.
     let rankedPods: [PodSet]
     /// Its earlier pods with its new maximum, if a tool changes both in separate writes. A rollback passes through this size.
     let betweenWrites: WorkloadSize?

@@ -2,11 +2,11 @@ import InterlockAPI
 import JSON
 
 extension WorkloadShape {
-    /// Its pods with a priority class that a change starts beside those that run. A queue has its own rules for preemption.
+    /// Its pods with devices that a change starts beside those that run. A queue has its own rules for preemption.
     func rankedPods(beyond old: WorkloadShape?, through change: TargetChange) -> [PodSet] {
         guard queue == nil else { return [] }
         return podSets.enumerated().compactMap { index, set in
-            guard set.priority != nil else { return nil }
+            guard !set.devices.isEmpty else { return nil }
             var kept: Int = 0
             // A replacement takes the room of its predecessor, unless it needs other devices or nodes.
             if let old, let earlier = old.podSets.dropFirst(index).first,

@@ -13,6 +13,8 @@ extension GateInput {
         let starting: [PodSet] =
             workloads.changed.flatMap(\.rankedPods) + request.changes.compactMap(\.rankedReplacement)
         guard !starting.isEmpty else { return nil }
+        let byDefault: PodPriority? = context.commitments.existing.defaultPriority(in: request.namespace)
+        guard byDefault != nil || starting.contains(where: { $0.priority != nil }) else { return nil }
         let pods: [PodRecord] = context.commitments.existing.sections.flatMap(\.workloads.pods.values)
         var nodes: [NodeRoom] = context.commitments.existing.machines.nodes.compactMap {
             NodeRoom($0, context.commitments.nodeLoads)
@@ -22,7 +24,7 @@ extension GateInput {
             let known: PodPriority? = pods.lazy.compactMap(\.template.set.priority).first {
                 $0.className == set.priority?.className
             }
-            guard let priority = known ?? set.priority else { continue }
+            guard let priority = known ?? set.priority ?? byDefault else { continue }
             var (missing, victims): (Int, Int) = (set.count, 0)
             for index in nodes.indices where nodes[index].suits(set) {
                 missing -= nodes[index].place(missing, of: set)
