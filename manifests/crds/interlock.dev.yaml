@@ -1396,6 +1396,12 @@ spec:
                               outage:
                                 description: Whether the workload keeps no ready pod.
                                 type: boolean
+                              dependents:
+                                description: Objects that are deleted with the target.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
                             required:
                             - type
                             - text
@@ -8435,6 +8441,12 @@ spec:
                               outage:
                                 description: Whether the workload keeps no ready pod.
                                 type: boolean
+                              dependents:
+                                description: Objects that are deleted with the target.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
                             required:
                             - type
                             - text
@@ -11759,6 +11771,12 @@ spec:
                               outage:
                                 description: Whether the workload keeps no ready pod.
                                 type: boolean
+                              dependents:
+                                description: Objects that are deleted with the target.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
                             required:
                             - type
                             - text
@@ -15430,6 +15448,12 @@ spec:
                                 outage:
                                   description: Whether the workload keeps no ready pod.
                                   type: boolean
+                                dependents:
+                                  description: Objects that are deleted with the target.
+                                  type: array
+                                  items:
+                                    type: string
+                                  x-kubernetes-list-type: atomic
                               required:
                               - type
                               - text

@@ -115,6 +115,14 @@ rules:
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list]
+# To see whether new pods can preempt others.
+- apiGroups: [scheduling.k8s.io]
+  resources: [priorityclasses]
+  verbs: [list, watch]
+# To see which volumes the garbage collector deletes with an object. It reads only their metadata.
+- apiGroups: [""]
+  resources: [persistentvolumeclaims]
+  verbs: [list]
 # A LimitRange can give GPUs to containers that ask for none.
 - apiGroups: [""]
   resources: [limitranges]

@@ -11,6 +11,7 @@ extension Finding {
 
     package static let closedKindCode: String = Finding.kindNotAllowed(target: "", kind: "", through: nil).code
     package static let breakerCode: String = Finding.circuitBreakerOpen(policy: "", until: Timestamp(seconds: 0)).code
+    package static let preemptionCode: String = Finding.preemptsPods(priorityClass: "", pods: 0).code
     package static let grantCeilingCode: String = Finding.grantCeilingExceeded(
         grant: "", resource: "", found: 0, limit: 0
     ).code

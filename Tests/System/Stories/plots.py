@@ -113,6 +113,8 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("terminating-room", "filled-node", "default-class")},
     **{name: Plot("write", name) for name in ("set-owner", "controlling-owner", "finished-owner", "later-dependent")},
     **{name: Plot("write", name) for name in ("emptied-budget", "owned-objects", "corrected-job")},
+    **{name: Plot("rollout", name) for name in ("cpu-preemption", "confined-pods", "shared-room")},
+    **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

@@ -1,6 +1,7 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
 import functools
+from concurrent.futures import ThreadPoolExecutor
 
 from api import Failure, make, require, run, until
 from machines import node
@@ -323,9 +324,10 @@ class RolloutStory(Team):
         self.admin.create(node(self.name, {"fleet": self.name}))
         run("kubectl", "create", "priorityclass", self.name, "--value=1000")
 
-    def ranked_server(self, name, gpus, priority=None, memory="1Gi"):
+    def ranked_server(self, name, gpus, priority=None, memory="1Gi", **fields):
         item = self.workload("Deployment", name, 1, gpus, fleet=self.name)
         pod = item["spec"]["template"]["spec"]
+        pod.update(fields)
         pod["priorityClassName"], pod["containers"][0]["resources"]["limits"]["memory"] = priority, memory
         self.admin.create(item)
         until(f"{name} is ready", lambda: self.status(item).get("readyReplicas"))
@@ -352,12 +354,56 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
 
+    def cpu_preemption(self):
+        """Neither workload has a GPU."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1200Gi")
+        urgent = self.ranked_server("chat", 0, self.name, memory="400Gi")
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the memory is taken", lambda: self.status(urgent).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.refused(lambda: self.set_image(self.agent, urgent), "preempt up to 1 running pod")
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 1}}))
+        self.note = "no pod was preempted"
+
+    def confined_pods(self):
+        """The only node with room already has a replica, and the replicas avoid each other."""
+        self.prepare_priorities()
+        self.ranked_server("db", 8)
+        self.admin.create(node(f"{self.name}-spare", {"fleet": self.name}))
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"role": "chat"}}}
+        affinity = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+        spare = {"fleet": self.name, "kubernetes.io/hostname": f"{self.name}-spare"}
+        self.ranked_server("search", 1, self.name, nodeSelector=spare)
+        self.admin.patch(make("Node", self.name), {"spec": {"unschedulable": True}})
+        urgent = self.ranked_server("chat", 1, self.name, affinity=affinity)
+        self.admin.patch(make("Node", self.name), {"spec": {"unschedulable": False}})
+        until("the node is open", lambda: not self.admin.get(make("Node", self.name))["spec"].get("taints"))
+        patiently(lambda: self.agent.patch(make("Deployment", "search", self.name), {"spec": {"replicas": 2}}))
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}), "preempt up to 1 running pod")
+        self.note = "no pod was preempted"
+
+    def shared_room(self):
+        """The node has room for either new pod, but not for both."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1000Gi")
+        items = [self.ranked_server(name, 0, self.name, memory="300Gi") for name in "ab"]
+        with self.world.uptime, ThreadPoolExecutor() as pool:
+            patiently(lambda: self.agent.patch(items[0], {"spec": {"replicas": 2}}, "?dryRun=All"))
+            sent = [pool.submit(self.agent.patch, item, {"spec": {"replicas": 2}}) for item in items]
+            errors = [str(write.exception()) for write in sent]
+        require(sum("preempt up to 1" in text for text in errors) == 1, f"concurrent scale-ups: {errors}")
+        self.note = "one scale-up has waited"
+
     def default_class(self):
         """Pods whose template names no class get the cluster's default, which outranks a batch class."""
         self.prepare_priorities()
         self.ranked_server("db", 4, self.name)
         run("kubectl", "create", "priorityclass", f"{self.name}-default", "--value=2000", "--global-default")
         try:
+            first = self.workload("Job", "first", 1, 0, fleet=self.name)
+            first["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"]["memory"] = "2048Gi"
+            self.refused(lambda: self.agent.create(first), f"class {self.name}-default may find no room")
             urgent = self.ranked_server("chat", 2)
             patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
             until("the node is full", lambda: self.status(urgent).get("readyReplicas") == 2)

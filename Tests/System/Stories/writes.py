@@ -237,11 +237,6 @@ class WriteStory(Team):
             self.refused(send, "leaves 0 ready pods")
         self.note = "the last ready pods stayed"
 
-    def open_claims(self):
-        run("kubectl", "create", "role", "claims", "-n", self.name, "--verb=list", "--resource=persistentvolumeclaims")
-        account = "--serviceaccount=interlock-system:interlock"
-        run("kubectl", "create", "rolebinding", "claims", "-n", self.name, "--role=claims", account)
-
     def claim(self, name):
         storage = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
         return make("PersistentVolumeClaim", name, self.name, spec=storage)
@@ -250,7 +245,7 @@ class WriteStory(Team):
         reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"controller": is_controller}
         reference |= {key: owner["metadata"][key] for key in ("name", "uid")}
         dependent["metadata"]["ownerReferences"] = [reference]
-        self.person.create(dependent)
+        return self.person.create(dependent)
 
     def expect_owner_to_wait(self, item, dependent, words, is_controller=False):
         self.create_dependent(dependent, patiently(lambda: self.agent.create(item)), is_controller)
@@ -261,7 +256,6 @@ class WriteStory(Team):
 
     def owned_objects(self):
         """The garbage collector would delete a person's objects together with the agent's own."""
-        self.open_claims()
         for case in (
             (make("ConfigMap", "root", self.name), self.workload("Deployment", "web", 1, 0), "Deployment web"),
             (self.workload("Deployment", "first", 1, 0), self.workload("Pod", "second", gpus=0), "Pod second"),
@@ -271,7 +265,6 @@ class WriteStory(Team):
 
     def set_owner(self):
         """A StatefulSet can own a claim that is not from its templates."""
-        self.open_claims()
         self.expect_owner_to_wait(self.workload("StatefulSet", gpus=0), self.claim("db"), "volume db")
 
     def controlling_owner(self):
@@ -290,9 +283,64 @@ class WriteStory(Team):
         self.refused(lambda: self.agent.delete(driver), "Pod worker, which it owns")
         self.note = "the worker stayed"
 
+    def owner_chain(self):
+        """The garbage collector follows owner references through objects that run nothing."""
+        item = make("ConfigMap", "root", self.name)
+        middle = self.create_dependent(make("ConfigMap", "middle", self.name), patiently(lambda: self.agent.create(item)))
+        self.create_dependent(self.workload("Deployment", "web", 1, 0), middle)
+        self.refused(lambda: self.agent.delete(item), "Deployment web, which it owns")
+        item = self.workload("Job", "train", 1, 0)
+        patiently(lambda: self.agent.create(item))
+        until("it runs", lambda: self.observer.running(self.name, "train"))
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "train")
+        self.create_dependent(self.claim("results"), pod | {"apiVersion": "v1", "kind": "Pod"})
+        self.refused(lambda: self.agent.delete(item), "volume results, which it owns")
+        self.note = "the dependents stayed"
+
+    def owned_parts(self):
+        """A ConfigMap or a Service can go with its owner, unless the pods of others need it."""
+        item, web = self.workload("Deployment", "tool", 1, 0), self.workload("Deployment", "web", 1, 0)
+        owner = patiently(lambda: self.agent.create(item))
+        for role in "tool", "web":
+            spec = {"selector": {"role": role}, "ports": [{"port": 80}]}
+            self.create_dependent(make("Service", role, self.name, spec=spec), owner)
+            self.create_dependent(make("ConfigMap", role, self.name, data={"a": "1"}), owner)
+        web["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "web"}}]
+        self.person.create(web)
+        until("it is ready", lambda: self.status(web).get("readyReplicas"))
+        for kind in "ConfigMap", "Service":
+            self.refused(lambda: self.agent.delete(item), f"deletes {kind} web, which it owns and other workloads use")
+            self.person.patch(make(kind, "web", self.name), {"metadata": {"ownerReferences": None}})
+        patiently(lambda: self.agent.delete(item))
+        self.note = "the parts of others stayed"
+
+    def exchanged_dependent(self):
+        """A reason names only three dependents, but its approval is tied to all of them."""
+        item = self.workload("Deployment", gpus=0)
+        owner = patiently(lambda: self.agent.create(item))
+        for name in "abcd":
+            self.create_dependent(self.claim(name), owner)
+        self.admit(make("AgentTask", self.refused(lambda: self.agent.delete(item), "c and 1 more"), self.name))
+        self.person.patch(self.claim("d"), {"metadata": {"ownerReferences": None}})
+        self.create_dependent(self.claim("e"), owner)
+        self.admit(make("AgentTask", self.refused(lambda: self.agent.delete(item), "c and 1 more"), self.name))
+        patiently(lambda: self.agent.delete(item))
+        self.note = "the other volume had its own approval"
+
+    def relative_budget(self):
+        """Kubernetes calls such a budget met when no pod is left, but somebody needs the pods."""
+        for name, spec in ("none", {"maxUnavailable": 0}), ("half", {"minAvailable": "50%"}):
+            item = self.workload("Deployment", name, gpus=0)
+            patiently(functools.partial(self.agent.create, item))
+            spec["selector"] = item["spec"]["selector"]
+            budget = self.person.create(make("PodDisruptionBudget", name, self.name, spec=spec))
+            until("its pods are ready", lambda budget=budget: self.status(budget).get("currentHealthy") == 2)
+            self.refused(functools.partial(self.agent.patch, item, {"spec": {"replicas": 0}}), f"{name} requires")
+            self.refused(functools.partial(self.agent.delete, item), f"{name} requires")
+        self.note = "the budgets held"
+
     def later_dependent(self):
         """Whoever accepts the loss of one volume has not accepted that of another."""
-        self.open_claims()
         item = self.workload("Deployment", gpus=0)
         owner = patiently(lambda: self.agent.create(item))
         for name, words in ("scratch", "volume scratch"), ("results", "volumes results and scratch"):

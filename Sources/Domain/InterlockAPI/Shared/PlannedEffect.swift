@@ -12,6 +12,7 @@ package struct PlannedEffect: SchemaObject {
     package var type: Kind = .unknown
     package var text: String = ""
     package var isOutage: Bool?
+    package var dependents: [String] = []
 
     package init() {}
 
@@ -21,5 +22,6 @@ package struct PlannedEffect: SchemaObject {
         .required("type", \.type, "Kind of harm. WorkLost includes an interrupted service."),
         .required("text", \.text, "What happens, for people, such as: deletes the volume data-db-2."),
         .optional("outage", \.isOutage, "Whether the workload keeps no ready pod."),
+        .collection("dependents", \.dependents, "Objects that are deleted with the target.", .atomicItems),
     ]
 }

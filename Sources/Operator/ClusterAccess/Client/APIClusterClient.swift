@@ -33,11 +33,13 @@ public struct APIClusterClient: ClusterClient {
         }
     }
 
-    public func metadata(of kind: ResourceKind) async throws -> [JSONValue] {
+    public func metadata(of kind: ResourceKind) async throws -> [JSONValue] { try await metadata(of: kind, in: "") }
+
+    public func metadata(of kind: ResourceKind, in namespace: String) async throws -> [JSONValue] {
         do {
             // A list without a resource version is never older than the request.
             let options = ListOptions(limit: 500, content: .metadata, dropsManagedFields: true)
-            return try await client.listAll(kind, options: options).objects
+            return try await client.listAll(kind, namespace: namespace, options: options).objects
         } catch {
             throw Self.statusOrError(error)
         }

@@ -15,6 +15,9 @@ public protocol ClusterClient: Sendable {
     /// result is an object with nothing but its metadata.
     func metadata(of kind: ResourceKind) async throws -> [JSONValue]
 
+    /// Reads the objects of one namespace, of which only the metadata is needed.
+    func metadata(of kind: ResourceKind, in namespace: String) async throws -> [JSONValue]
+
     /// Creates an object, such as a review. Returns the server's version of it.
     func create(_ kind: ResourceKind, in namespace: String, _ object: JSONValue) async throws -> JSONValue
 
@@ -64,6 +67,10 @@ extension ClusterClient {
     public func list(_ kind: ResourceKind, in namespace: String, labelled labels: String?) async throws -> [JSONValue] {
         throw Status(
             code: 405, reason: "MethodNotAllowed", message: "this client does not read lists of \(kind.plural)")
+    }
+
+    public func metadata(of kind: ResourceKind, in namespace: String) async throws -> [JSONValue] {
+        try await list(kind, in: namespace, labelled: nil)
     }
 
     /// For clients that send no options: the object keeps its own grace period.

@@ -67,7 +67,7 @@ public struct Commitments: Sendable {
             && workloads == other.workloads && leases == other.leases && grants == other.grants
             && runningGrants == other.runningGrants && grantPeriods == other.grantPeriods
             && increases == other.increases && operations == other.operations
-            && namespaceLabels == other.namespaceLabels
+            && namespaceLabels == other.namespaceLabels && nodeLoads.admissions == other.nodeLoads.admissions
     }
 
     /// The same with its pods and nodes marked as unread.

@@ -32,19 +32,6 @@ struct NamespaceWorkloads: Sendable {
         pods.values.contains { $0.queue != nil } || objects.values.contains { $0.shape?.queue != nil }
     }
 
-    /// The highest class that a pod has although its template names none. It comes from a default class or a webhook.
-    var defaultPriority: PodPriority? {
-        let given: [PodPriority] = pods.values.compactMap { pod in
-            guard let priority = pod.template.set.priority, let parent = pod.owner else { return nil }
-            // Operators can take the class from other fields than a pod template.
-            let id: WorkloadID = parent.kind.name == "ReplicaSet" ? owner(of: parent) ?? parent : parent
-            guard [.deployment, .statefulSet, .job].contains(id.kind), let set = objects[id]?.shape?.podSets.first
-            else { return nil }
-            return set.priority == nil && !set.devices.isEmpty ? priority : nil
-        }
-        return given.highest
-    }
-
     func owner(of id: WorkloadID) -> WorkloadID? {
         if id.kind == .pod, let owner = pods[id.name]?.owner { return owner }
         if let object = objects[id] { return object.owner }
@@ -59,8 +46,8 @@ struct NamespaceWorkloads: Sendable {
     }
 
     /// The Deployment after which a ReplicaSet is named.
-    private static func deployment(named set: WorkloadID) -> WorkloadID? {
-        guard set.kind == TargetKind(group: "apps", name: "ReplicaSet") else { return nil }
+    static func deployment(named set: WorkloadID) -> WorkloadID? {
+        guard set.kind == .replicaSet else { return nil }
         return set.name.lastIndex(of: "-").map { WorkloadID(.deployment, String(set.name[..<$0])) }
     }
 

@@ -1,3 +1,4 @@
+import InterlockAPI
 import JSON
 import KubeCore
 
@@ -5,34 +6,74 @@ import KubeCore
 /// kept apart from the inventory, whose sums are remembered.
 package struct NodeLoads: Sendable {
     struct Offer: Sendable {
-        /// The devices, CPUs and memory that pods can request.
+        /// What pods can request, in the units of `PodDemand`.
         let resources: [String: Int]
-        let temporaryTaints: [NodeTaint]
+        let labels: NodeLabels
+        /// Including those that keep pods away only for now.
+        let taints: [NodeTaint]
 
         init(node: PackedJSON) {
             let amounts: JSONValue = (node["status"]?["allocatable"] ?? node["status"]?["capacity"])?.value ?? [:]
-            resources = PodRequests(pod: ["resources": ["requests": amounts]]).resources(
-                with: PodDevices(pod: ["overhead": amounts]))
-            temporaryTaints = NodeTaint.temporary(
-                in: node["spec"]?["taints"]?.value, isCordoned: node["spec"]?["unschedulable"]?.value == true)
+            resources = PodDemand.amounts(in: ["requests": amounts])
+            labels = NodeLabels(node["metadata"]?["labels"]?.value ?? [:])
+            let list: JSONValue? = node["spec"]?["taints"]?.value
+            taints =
+                NodeTaint.lasting(in: list)
+                + NodeTaint.temporary(in: list, isCordoned: node["spec"]?["unschedulable"]?.value == true)
         }
     }
 
     /// A pod that is bound to a node and has not finished.
     package struct Occupant: Sendable {
         let node: String
-        let template: PodTemplate
+        /// Shared by the pods of a workload.
+        private let template: PodTemplate
+        let workload: WorkloadID?
         let priority: Int64
         let isTerminating: Bool
+        /// Whether its anti-affinity can keep the pods of other workloads off its node.
+        let avoidsOthers: Bool
 
-        package init(on node: String, _ template: PodTemplate, priority: Int64, isTerminating: Bool) {
-            (self.node, self.template, self.priority, self.isTerminating) = (node, template, priority, isTerminating)
+        var resources: [String: Int] { template.set.demand?.resources ?? [:] }
+
+        package init(_ pod: PackedJSON, on node: String, _ template: PodTemplate, owner: WorkloadID?) {
+            (self.node, self.template) = (node, template)
+            workload = owner?.withoutReplicaSet
+            priority = pod.integer(at: "spec", "priority") ?? 0
+            isTerminating = pod.string(at: "metadata", "deletionTimestamp") != nil
+            let avoided: [JSONValue] = PodDemand.selectors(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
+            avoidsOthers =
+                !avoided.isEmpty
+                && PodDemand.avoidsOthers(avoided, labels: (pod["metadata"]?["labels"]?.value).texts)
         }
+    }
+
+    /// Pods of an admitted change. Until they are bound, their room must not count for another change.
+    package struct Arrival: Sendable {
+        let request: String
+        let namespace: String
+        let pods: RankedPods
+        /// The pods that their workload already had.
+        let earlier: Set<ObjectKey>
+        let until: Timestamp
     }
 
     /// Both are indexed by the name of the node.
     var offers: [String: Offer] = [:]
     var occupants: [String: [ObjectKey: Occupant]] = [:]
+    package var classes: PriorityClasses = PriorityClasses()
+    var arrivals: [Arrival] = []
+    /// Counts the changes of `arrivals`, after which an earlier verdict cannot be reused.
+    var admissions: Int = 0
+
+    func pods(of workload: WorkloadID?, in namespace: String) -> [ObjectKey: Occupant] {
+        var found: [ObjectKey: Occupant] = [:]
+        for (key, pod) in occupants.values.joined()
+        where key.namespace == namespace && (pod.workload ?? WorkloadID(.pod, key.name)) == workload {
+            found[key] = pod
+        }
+        return found
+    }
 }
 
 /// Keeps `NodeLoads` up to date. Its index of all pods is no part of a snapshot, so it is never copied.
@@ -42,9 +83,21 @@ package struct NodeLoadIndex: Sendable {
 
     /// - Parameter node: nil if it was deleted.
     package mutating func set(node: PackedJSON?, named name: String) {
-        let offer: NodeLoads.Offer? = node.map(NodeLoads.Offer.init)
-        // Only GPU pods are checked for preemption.
-        loads.offers[name] = offer?.resources.keys.contains { $0.contains("/") } == true ? offer : nil
+        loads.offers[name] = node.map(NodeLoads.Offer.init)
+    }
+
+    /// - Parameter priorityClass: nil if it was deleted.
+    package mutating func set(priorityClass: JSONValue?, named name: String) {
+        loads.classes.set(priorityClass, named: name)
+    }
+
+    package mutating func expect(_ new: [NodeLoads.Arrival], at now: Timestamp) {
+        guard !new.isEmpty else { return }
+        loads.arrivals.removeAll { old in
+            old.until <= now || new.contains { ($0.namespace, $0.pods.origin) == (old.namespace, old.pods.origin) }
+        }
+        loads.arrivals += new
+        loads.admissions += 1
     }
 
     /// - Parameter pod: nil if it takes no room.
@@ -58,8 +111,7 @@ package struct NodeLoadIndex: Sendable {
     }
 }
 
-extension PodRequests {
-    func resources(with devices: PodDevices) -> [String: Int] {
-        devices.resources.merging(["cpu": milliCPUs, "memory": memoryMiB].filter { $0.value > 0 }) { $1 }
-    }
+extension WorkloadID {
+    /// For the owner of a pod: the workload that stays the same across rollouts.
+    var withoutReplicaSet: WorkloadID { NamespaceWorkloads.deployment(named: self) ?? self }
 }

@@ -3,7 +3,7 @@ import KubeCore
 
 /// What the objects of a watched kind contribute to prices and totals.
 package enum WorkloadRole: Sendable, Hashable {
-    case pods, nodes, nodePools, queues, autoscalers
+    case pods, nodes, nodePools, queues, autoscalers, priorityClasses
     /// Their definitions estimate the pods that are still to come.
     case workloads
     /// They only link pods to their top owners.
@@ -54,7 +54,7 @@ extension GateContext {
             guard unread.covers(namespace) else { return false }
             return switch unread.role {
             case .pods, .nodes, .nodePools: true
-            case .queues: false
+            case .queues, .priorityClasses: false
             case .autoscalers: policies.workloadKinds[kind]?.hasReplicas == true
             case .workloads, .owners: unread.kind == kind || hidesPods(unread) { $0 == namespace }
             }
@@ -68,6 +68,7 @@ extension GateContext {
             guard policy.countsPods(kinds), unread.namespace.isEmpty || isWanted(unread.namespace) else { return false }
             return switch unread.role {
             case .pods, .nodes, .owners: hidesPods(unread, in: isWanted)
+            case .priorityClasses: false
             case .nodePools: hasSection { isWanted($0.namespace) }
             case .queues: hasSection { isWanted($0.namespace) && $0.workloads.hasQueuedWork }
             case .workloads: policy.matches(unread.kind) || hidesPods(unread, in: isWanted)
@@ -81,7 +82,7 @@ extension GateContext {
         switch unread.role {
         case .pods: unread.namespace.isEmpty || isWanted(unread.namespace)
         case .nodes: hasSection { isWanted($0.namespace) }
-        case .nodePools, .queues, .autoscalers: false
+        case .nodePools, .queues, .autoscalers, .priorityClasses: false
         case .workloads, .owners:
             unread.linksPods
                 && hasSection { section in

@@ -12,19 +12,10 @@ package final class WorkloadInventory: Sendable {
         // Mutexes: verdicts and ledgers read at the same time.
         private let trees: Mutex<Remembered<OwnerTree>?> = Mutex(nil)
         private let costs: Mutex<Remembered<PodCosts>?> = Mutex(nil)
-        private let priority: Mutex<PodPriority??> = Mutex(.none)
 
         init(_ namespace: String, _ workloads: NamespaceWorkloads) {
             self.namespace = namespace
             self.workloads = workloads
-        }
-
-        var defaultPriority: PodPriority? {
-            priority.withLock { known in
-                let found: PodPriority? = known ?? workloads.defaultPriority
-                known = .some(found)
-                return found
-            }
         }
 
         func tree(raised: [RaisedWorkload], in context: GateContext) -> OwnerTree {
@@ -95,11 +86,6 @@ package final class WorkloadInventory: Sendable {
     }
 
     subscript(namespace: String) -> Section? { byNamespace[namespace] }
-
-    /// What a pod without a class probably gets. The pods of its own namespace are the best evidence.
-    func defaultPriority(in namespace: String) -> PodPriority? {
-        self[namespace]?.defaultPriority ?? sections.compactMap(\.defaultPriority).highest
-    }
 
     package var namespaces: [String] { sections.map(\.namespace) + unread.map(\.namespace) }
 

@@ -5,6 +5,7 @@ extension TargetKind {
     static let claim: TargetKind = TargetKind(group: "", name: "PersistentVolumeClaim")
     static let deployment: TargetKind = TargetKind(group: "apps", name: "Deployment")
     package static let statefulSet: TargetKind = TargetKind(group: "apps", name: "StatefulSet")
+    static let replicaSet: TargetKind = TargetKind(group: "apps", name: "ReplicaSet")
     static let daemonSet: TargetKind = TargetKind(group: "apps", name: "DaemonSet")
     package static let cronJob: TargetKind = TargetKind(group: "batch", name: "CronJob")
     static let ingress: TargetKind = TargetKind(group: "networking.k8s.io", name: "Ingress")

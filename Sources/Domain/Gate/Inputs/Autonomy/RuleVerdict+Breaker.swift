@@ -7,9 +7,7 @@ extension RuleVerdict {
     package var isOfOpenBreaker: Bool { code == Finding.breakerCode }
 
     /// A preemption is no part of the impact, and no allowance waives it.
-    package var isAboutPreemption: Bool { code == Self.preemptionCode }
-
-    static let preemptionCode: String = "PreemptsPods"
+    package var isAboutPreemption: Bool { code == Finding.preemptionCode }
 
     /// Whether a plan's impact explains it better than its message.
     package func isExplained(by impact: Impact) -> Bool {

@@ -8,6 +8,7 @@ package struct Neighbors: Sendable, Hashable {
     package struct Query: Sendable, Hashable {
         package let kind: ResourceKind
         package var labels: [String: String] = [:]
+        package var isMetadataOnly: Bool = false
 
         static func pods(_ labels: [String: String] = [:]) -> Query {
             Query(kind: ResourceKind(group: "", version: "v1", kind: "Pod", plural: "pods"), labels: labels)

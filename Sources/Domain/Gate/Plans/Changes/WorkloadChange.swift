@@ -51,8 +51,7 @@ final class WorkloadChange: Sendable {
     let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
-    /// The pods with devices that it starts beside those that run.
-    let rankedPods: [PodSet]
+    let rankedPods: [RankedPods]
     /// Its earlier pods with its new maximum, if a tool changes both in separate writes. A rollback passes through this size.
     let betweenWrites: WorkloadSize?
     /// The time for which its schedule can run it, before and after the change; nil if it may run all the time.
@@ -86,6 +85,12 @@ final class WorkloadChange: Sendable {
             Self.mayGrow(from: old, to: new, changes)
             || Self.takesMoreGPUNodes(from: old, to: new, in: request.namespace, pools, context.prices)
         self.mayGrow = mayGrow
+        if new?.podSets.contains(where: { context.priority(of: $0).outranksWork }) == true {
+            let whole = Self.shapes(of: changes, context.policies.workloadKinds, withAllRequests: true)
+            rankedPods = whole.after?.rankedPods(beyond: whole.before, through: change, in: context) ?? []
+        } else {
+            rankedPods = []
+        }
         isRestored = !mayGrow && change.state.owner != nil && old != new
         isOrphaning = change.isOrphaning
         isInRollback = request.restores(change)
@@ -152,7 +157,6 @@ final class WorkloadChange: Sendable {
         let isRolling: Bool = change.widenedRollout != nil || change.podsAddedBelowPartition > 0
         largestPodGPUs =
             isRolling && present?.hasPods == true ? context.podGPUs(of: id, in: request.namespace, pools).max() ?? 0 : 0
-        rankedPods = new?.rankedPods(beyond: old, through: change) ?? []
         let crosses: Bool =
             changes.count > 1 && change.direct != nil && !request.isApprovedRollback && old?.podSets != new?.podSets
             && new?.replicas?.most ?? 0 > old?.replicas?.most ?? .max
@@ -173,7 +177,7 @@ final class WorkloadChange: Sendable {
     }
 
     /// With the widest range that its autoscalers allow on each side.
-    fileprivate static func shapes(of changes: [TargetChange], _ kinds: WorkloadKinds)
+    fileprivate static func shapes(of changes: [TargetChange], _ kinds: WorkloadKinds, withAllRequests: Bool = false)
         -> (before: WorkloadShape?, after: WorkloadShape?)
     {
         let scalings = changes.filter { $0.through != nil && $0.state.minReplicasAfter != nil }
@@ -181,7 +185,7 @@ final class WorkloadChange: Sendable {
             let limits = scalings.compactMap { $0[keyPath: side]?["replicas"]?.integerValue }
             return (limits.map { Int(clamping: $0) } + changes.compactMap(\.mostReplicas)).max()
         }
-        var (old, new) = kinds.shapes(of: changes[0])
+        var (old, new) = kinds.shapes(of: changes[0], withAllRequests: withAllRequests)
         // Otherwise each move of a nightly schedule could start one more run beside those that the earlier moves have started.
         if new?.overlappingStarts != nil, changes[0].canStartRunEarlier {
             new = new?.multiplied(by: 1 + changes[0].runningJobs.count)

@@ -119,8 +119,10 @@ extension EffectSearch {
             (change.through == nil ? change.before?["replicas"].podCount : change.state.replicas) ?? 0)
         // Kubernetes measures a percentage and `maxUnavailable` against the new size, so these shrink with their workload.
         // The budget also expects the pods of other workloads that are terminating or missing.
+        // Without any pod, every such budget is met. It still says that somebody needs the last ones.
+        let size: Int? = loss.replicas == 0 && others.isEmpty ? max(ownBefore, loss.pods.count) : loss.replicas
         let expected: Int =
-            loss.replicas.map { $0 + max(others.count - future.surplus, reported - ownBefore) }
+            size.map { $0 + max(others.count - future.surplus, reported - ownBefore) }
             ?? max(others.count - future.surplus + 1, reported)
         let needed: Int =
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)

@@ -93,7 +93,8 @@ extension EffectSearch {
         if !others.isEmpty {
             add(
                 .workLost,
-                "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))")
+                "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))",
+                dependents: others.map { "Job \(Self.name(of: $0))" })
         }
         // A grant accepts no loss from this deletion, but no budget holds the work of a grant.
         guard !change.runningJobs.isEmpty, change.state.grantedUIDs?.contains(uid) != true else { return }

@@ -97,10 +97,11 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
+        effect.dependents = PlannedEffect.entries(for: dependents)
         if !found.contains(where: { $0.effect == effect }) {
             found.append(
                 FoundEffect(

@@ -26,9 +26,9 @@ extension GateInput {
     package func enforced() throws(NotReady) -> GateInput { try enforcingAll.checked() }
 
     fileprivate func checked() throws(NotReady) -> GateInput {
-        if !context.commitments.existing.unread.isEmpty, mayAddCost {
-            try (unreadForPrices + unreadForRequester + unreadForTotals(withLimits: true)).requireNone()
-        }
+        guard !context.commitments.existing.unread.isEmpty else { return self }
+        if mayAddCost { try (unreadForPrices + unreadForRequester + unreadForTotals(withLimits: true)).requireNone() }
+        try unreadForPreemption.requireNone()
         return self
     }
 

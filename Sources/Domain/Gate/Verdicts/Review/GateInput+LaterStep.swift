@@ -43,7 +43,8 @@ extension GateInput {
                 }
                 // The plans of earlier releases have only the text of an outage.
                 return effect.type != .accessGained && decoded.harms.contains(effect)
-                    && !known.isSuperset(of: effect.degrees) && !shown.contains { $0.text == effect.text }
+                    && !known.isSuperset(of: effect.degrees)
+                    && !shown.contains { $0.text == effect.text && $0.dependents == effect.dependents }
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }

@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import JSON
 
@@ -26,7 +27,7 @@ extension PlanTerms {
                 change.effects.filter { $0.type == .dataLost || $0.type == .workLost }.flatMap(\.degrees).map {
                     "\(change.name) \($0)"
                 }
-            }.withoutRepetition + (verdicts.contains(where: \.isAboutPreemption) ? [RuleVerdict.preemptionCode] : [])
+            }.withoutRepetition + (verdicts.contains(where: \.isAboutPreemption) ? [Finding.preemptionCode] : [])
         drains = plan.changes.compactMap { change in
             guard let evictions = change.evictions else { return nil }
             var drain = Drain()
@@ -102,7 +103,7 @@ extension PlannedEffect {
     var degrees: [String] {
         [type.rawValue] + (isOutage == true ? ["Outage"] : []) + (emptiesBudget ? [Self.budgetOutage] : [])
             // Anybody can add an owner to an object later, so an approval covers only the dependents that it names.
-            + (text.hasSuffix(Self.ownership) ? [text] : [])
+            + dependents
     }
 
     /// No ready pod is left among all the workloads of a disruption budget.

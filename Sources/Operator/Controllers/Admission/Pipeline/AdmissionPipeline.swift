@@ -128,6 +128,8 @@ struct AdmissionPipeline: Sendable {
         let result: GateResult? = judgment.result
         let (status, entry) = try record(result)
         var passed = Passed(status: status, result: result)
+        let arrivals: [NodeLoads.Arrival] = judgment.input.arrivals
+        context.cluster.workloads.updateNodeLoads { $0.expect(arrivals, at: now) }
         if plan == nil, request.subject == .write {
             passed.receipt = try await ledgers.recordLeases(of: judgment.input, names: request.createdNames)
         }

@@ -12,6 +12,10 @@ struct ReadingClient: Sendable {
     func find(_ reference: ResourceReference) async throws -> JSONValue? { try await client.find(reference) }
     func metadata(of kind: ResourceKind) async throws -> [JSONValue] { try await client.metadata(of: kind) }
 
+    func metadata(of kind: ResourceKind, in namespace: String) async throws -> [JSONValue] {
+        try await client.metadata(of: kind, in: namespace)
+    }
+
     func list(_ kind: ResourceKind, in namespace: String, labelled labels: String?) async throws -> [JSONValue] {
         try await client.list(kind, in: namespace, labelled: labels)
     }

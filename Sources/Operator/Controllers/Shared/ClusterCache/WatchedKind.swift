@@ -4,6 +4,7 @@ import InterlockAPI
 /// A kind that `WorkloadWatcher` follows, with everything that the records of its objects depend on.
 struct WatchedKind: Sendable, Hashable {
     static let nodePool: TargetKind = TargetKind(group: "karpenter.sh", name: "NodePool")
+    private static let priorityClass: TargetKind = TargetKind(group: "scheduling.k8s.io", name: "PriorityClass")
     /// Users write owner references, and each kind among them takes a watch.
     private static let mostOwnerKinds: Int = 32
     private static let linkingKinds: Set<String> = [
@@ -38,6 +39,8 @@ struct WatchedKind: Sendable, Hashable {
         all[.pod] = WatchedKind(kind: .pod, role: .pods, apiVersions: ["v1"], labels: policies.selectedLabels)
         all[.node] = WatchedKind(kind: .node, role: .nodes, apiVersions: ["v1"])
         all[nodePool] = WatchedKind(kind: nodePool, role: .nodePools, apiVersions: ["karpenter.sh/v1"])
+        all[priorityClass] = WatchedKind(
+            kind: priorityClass, role: .priorityClasses, apiVersions: ["scheduling.k8s.io/v1"])
         return all
     }
 
@@ -52,8 +55,9 @@ struct WatchedKind: Sendable, Hashable {
         for kind in workloads.hasQueuedWork ? Queues.kinds : [] {
             all[kind] = WatchedKind(kind: kind, role: .queues, apiVersions: versions(of: kind, first: "v1beta2"))
         }
+        // The API server does not validate the group in an owner reference.
         // Well-known kinds come first, so that invented ones cannot displace them.
-        let owners = workloads.ownerKinds.filter { all[$0] == nil && $0.hasPossibleGroup }.sorted {
+        let owners = workloads.ownerKinds.filter { all[$0] == nil && $0.group.isPathSegment }.sorted {
             (policies.workloadKinds[$0] == nil ? 1 : 0, $0.rawValue) < (
                 policies.workloadKinds[$1] == nil ? 1 : 0, $1.rawValue
             )
@@ -83,12 +87,5 @@ extension WatchedKind {
             kind: kind, role: isAutoscaler ? .autoscalers : .workloads,
             apiVersions: isAutoscaler ? [listed] : Self.versions(of: kind, first: version),
             definition: definition.definition, problem: kinds.problem(with: kind), labels: policies.selectedLabels)
-    }
-}
-
-extension TargetKind {
-    /// The API server does not validate the group in an owner reference, and it becomes a part of a request path.
-    fileprivate var hasPossibleGroup: Bool {
-        !group.hasPrefix(".") && group.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-.".contains($0)) }
     }
 }

@@ -111,6 +111,7 @@ final class WorkloadCache: Sendable {
         return switch watched.role {
         case .nodes: workloads.nodeKeys
         case .nodePools: workloads.nodePoolKeys
+        case .priorityClasses: Set(workloads.nodeLoads.loads.classes.names.map { ObjectKey(name: $0) })
         case .queues: workloads.queues.keys(of: watched.kind)
         case .pods, .autoscalers, .workloads, .owners: workloads.keys(of: watched.kind)
         }

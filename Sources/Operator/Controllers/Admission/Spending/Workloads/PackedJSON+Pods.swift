@@ -8,20 +8,16 @@ extension PackedJSON {
     /// requests no device.
     var podTemplate: JSONValue? {
         guard let spec = self["spec"] else { return nil }
-        var needed = JSONObject()
-        for field in ["initContainers", "containers"] {
-            needed[field] = spec[field]?.elements.map { .array($0.map(\.resourcesOfContainer)) }
-        }
-        for field in ["overhead", "resourceClaims"] { needed[field] = spec[field]?.value }
+        var needed: JSONObject = resourcesOfPod
+        needed["resourceClaims"] = spec["resourceClaims"]?.value
         let annotations = PodDevices.annotations(of: self)
         let namespace = string(at: "metadata", "namespace") ?? ""
         guard !PodDevices(pod: .object(needed), annotations: annotations).isEmpty,
             !PodDevices.reservationNamespaces.contains(namespace)
         else { return nil }
-        for field in ["nodeSelector", "resources", "terminationGracePeriodSeconds"] {
+        for field in ["nodeSelector", "terminationGracePeriodSeconds"] {
             needed[field] = spec[field]?.value
         }
-        for field in ["priorityClassName", "priority", "preemptionPolicy"] { needed[field] = spec[field]?.value }
         needed["affinity"] = spec["affinity"]?["nodeAffinity"].map { ["nodeAffinity": $0.value] }
         let mayNeedNode: Bool = nodeOfPod == nil || string(at: "metadata", "deletionTimestamp") != nil
         for field in ["tolerations", "affinity", "topologySpreadConstraints"] where mayNeedNode {
@@ -34,10 +30,16 @@ extension PackedJSON {
         return ["apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": .object(needed)]
     }
 
-    /// The same for a pod without devices, with only its CPUs and memory.
-    var requestsOfPod: JSONValue {
-        let containers: [JSONValue] = self["spec"]?["containers"]?.elements?.map(\.resourcesOfContainer) ?? []
-        return ["spec": ["containers": .array(containers)]]
+    /// The same for a pod without devices, with only its requests.
+    var requestsOfPod: JSONValue { ["spec": .object(resourcesOfPod)] }
+
+    private var resourcesOfPod: JSONObject {
+        var needed = JSONObject()
+        for field in ["initContainers", "containers"] {
+            needed[field] = self["spec"]?[field]?.elements.map { .array($0.map(\.resourcesOfContainer)) }
+        }
+        for field in ["overhead", "resources"] { needed[field] = self["spec"]?[field]?.value }
+        return needed
     }
 
     /// The same with only its selection of nodes; nil if it selects none, so that an autoscaler launches a cheaper node for it.

@@ -199,6 +199,7 @@ package struct WorkloadReader: Sendable {
     private func answer(to query: Neighbors.Query) async throws -> Neighbors.Answer {
         let labels: [String] = query.labels.map { "\($0.key)=\($0.value)" }.sorted()
         do {
+            if query.isMetadataOnly { return .found(try await client.metadata(of: query.kind, in: namespace)) }
             return .found(
                 try await client.list(
                     query.kind, in: namespace, labelled: labels.isEmpty ? nil : labels.joined(separator: ",")))

@@ -152,6 +152,7 @@ actor WorkloadRecorder {
             ]
             let value: JSONValue = ["metadata": metadata, "spec": object["spec"]?.value ?? [:]]
             update(key) { $0.set(nodePool: value, named: key.name) }
+        case .priorityClasses: cache.updateNodeLoads { $0.set(priorityClass: object.value, named: key.name) }
         case .queues: set(queue: object["spec"]?.value ?? [:], for: key)
         case .autoscalers:
             let scaling = context.cluster.policySetNow.workloadKinds.scaling(by: Self.whole(object, of: resource))
@@ -183,12 +184,16 @@ actor WorkloadRecorder {
 
     private func record(withoutDevices object: PackedJSON, as key: ObjectKey) async {
         var record: PodRecord?
-        let requests: PodTemplate = await template(object.requestsOfPod, key)
-        recordLoad(of: object, requests, as: key)
-        if let node = object.nodeOfPod, cache.mayBeShared(node: node), object.keepsNode {
-            record = pod(object, requests)
-        } else if object.unschedulableTimeOfPod != nil, object.keepsNode, let selection = object.selectionOfPod {
-            record = pod(object, await template(selection, key))
+        if let node = object.nodeOfPod {
+            let requests: PodTemplate = await template(object.requestsOfPod, key)
+            recordLoad(of: object, requests, as: key)
+            if cache.mayBeShared(node: node), object.keepsNode { record = pod(object, requests) }
+        } else {
+            // A list can show a pod that has replaced a bound one of the same name.
+            cache.updateNodeLoads { $0.set(nil, for: key) }
+            if object.unschedulableTimeOfPod != nil, object.keepsNode, let selection = object.selectionOfPod {
+                record = pod(object, await template(selection, key))
+            }
         }
         let (owner, labels) = (Self.owner(of: object), labels(of: object))
         // A pod can own other objects, as the leader of a LeaderWorkerSet does.
@@ -202,9 +207,7 @@ actor WorkloadRecorder {
 
     private func recordLoad(of pod: PackedJSON, _ template: PodTemplate, as key: ObjectKey) {
         let occupant: NodeLoads.Occupant? = (pod.isFinishedPod ? nil : pod.nodeOfPod).map {
-            NodeLoads.Occupant(
-                on: $0, template, priority: pod.integer(at: "spec", "priority") ?? 0,
-                isTerminating: pod.string(at: "metadata", "deletionTimestamp") != nil)
+            NodeLoads.Occupant(pod, on: $0, template, owner: Self.owner(of: pod))
         }
         cache.updateNodeLoads { $0.set(occupant, for: key) }
     }
@@ -233,6 +236,7 @@ actor WorkloadRecorder {
             cache.updateNodeLoads { $0.set(node: nil, named: key.name) }
             update(key) { $0.set(nil, named: key.name, at: now) }
         case .nodePools: update(key) { $0.set(nodePool: nil, named: key.name) }
+        case .priorityClasses: cache.updateNodeLoads { $0.set(priorityClass: nil, named: key.name) }
         case .queues: set(queue: nil, for: key)
         case .autoscalers: update(key) { $0.set(nil, of: id, in: key.namespace) }
         case .pods:
