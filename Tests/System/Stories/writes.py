@@ -201,7 +201,8 @@ class WriteStory(Team):
             item, words = self.workload(kind, kind.lower(), gpus=0), f"PodDisruptionBudget {kind.lower()} requires"
             patiently(functools.partial(self.agent.create, item))
             budget = self.protect(kind.lower(), 1 if kind == "Pod" else 2, kind.lower())
-            for spec in [{"suspend": True}, {"parallelism": 1}] if kind == "Job" else []:
+            deadline = {"activeDeadlineSeconds": 1}
+            for spec in {"Job": [{"suspend": True}, {"parallelism": 1}, deadline], "Pod": [deadline]}.get(kind, []):
                 self.refused(functools.partial(self.agent.patch, item, {"spec": spec}), words)
             self.refused(functools.partial(self.agent.delete, item), words)
             self.person.delete(budget)

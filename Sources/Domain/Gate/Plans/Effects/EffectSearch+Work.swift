@@ -17,13 +17,12 @@ extension EffectSearch {
         let isRestart: Bool = decoded.contentDifferences.contains {
             $0.path.hasPrefix("/spec/containers/") && $0.path.hasSuffix("/image")
         }
-        guard isDeletion || isRestart, let status = status() else { return }
+        guard isDeletion || isRestart || hasEarlierDeadline, let status = status() else { return }
         let pod = PodView(["status": status])
         guard pod.isWorking else { return isDeletion ? markAsCleanup() : () }
         guard let owner = change.state.owner, AllowedAction.replacingOwners.contains(owner) else {
-            add(
-                .workLost, isDeletion ? "stops a running pod that nothing replaces" : "restarts a running container",
-                isOwnWork: true)
+            let stop: String = "\(isDeletion ? "stops" : "can stop") a running pod that nothing replaces"
+            add(.workLost, isRestart && !isDeletion ? "restarts a running container" : stop, isOwnWork: true)
             return judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
         }
         guard pod.isReady else { return }
@@ -53,7 +52,9 @@ extension EffectSearch {
 
     mutating func searchJob() {
         let isSuspended: Bool = change.after?["suspend"] == true && change.before?["suspend"] != true
-        guard isDeletion || isSuspended || isShrunk("parallelism"), let status = status() else { return }
+        guard isDeletion || isSuspended || hasEarlierDeadline || isShrunk("parallelism"), let status = status() else {
+            return
+        }
         let isFinished: Bool = Optional(status).hasCondition("Complete") || Optional(status).hasCondition("Failed")
         if isFinished { return isDeletion ? markAsCleanup() : () }
         let selector: [String: String] = change.before?[path: "selector", "matchLabels"].texts ?? [:]
@@ -61,17 +62,25 @@ extension EffectSearch {
         let working: Int = all.count { $0.isWorking }
         if working > 0 {
             let verb: String =
-                isDeletion || isSuspended || change.after?["parallelism"] == 0 ? "stops" : "can stop a part of"
+                isDeletion || isSuspended || change.after?["parallelism"] == 0
+                ? "stops" : hasEarlierDeadline ? "can stop" : "can stop a part of"
             add(.workLost, "\(verb) a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
             judgeBudgets(
                 of: all.filter(\.isServing).map(PodTurnover.Pod.init),
-                keeping: isDeletion || isSuspended ? 0 : change.after?["parallelism"].podCount ?? 0)
+                keeping: isDeletion || isSuspended || hasEarlierDeadline
+                    ? 0 : change.after?["parallelism"].podCount ?? 0)
         } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {
             // A suspended Job is left out, because it can hold a place in a queue.
             markAsCleanup()
         }
+    }
+
+    /// Kubernetes counts a deadline from the start, so it may have passed already.
+    private var hasEarlierDeadline: Bool {
+        let field: String = "activeDeadlineSeconds"
+        return change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
     }
 
     private func isShrunk(_ field: String) -> Bool {
