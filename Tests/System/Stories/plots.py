@@ -114,6 +114,7 @@ NAMED = {
     **{name: Plot("write", name) for name in ("set-owner", "controlling-owner", "finished-owner", "later-dependent")},
     **{name: Plot("write", name) for name in ("emptied-budget", "owned-objects", "corrected-job")},
     **{name: Plot("rollout", name) for name in ("cpu-preemption", "confined-pods", "shared-room")},
+    **{name: Plot("rollout", name) for name in ("drained-set", "missing-pods", "reloaded-room")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),

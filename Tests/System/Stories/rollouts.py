@@ -1,6 +1,7 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
 import functools
+import json
 from concurrent.futures import ThreadPoolExecutor
 
 from api import Failure, make, require, run, until
@@ -366,6 +367,12 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 1}}))
         self.note = "no pod was preempted"
 
+    def await_preemption(self, item, spec):
+        """The controller learns of a changed node a moment later. A dry run shows when it has."""
+        identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
+        command = ["patch", item["kind"], item["metadata"]["name"], "--dry-run=server", "-p", json.dumps({"spec": spec})]
+        until("it is foreseen", lambda: "can then" in run("kubectl", *identity, *command, check=False), 60, every=1)
+
     def confined_pods(self):
         """The only node with room already has a replica, and the replicas avoid each other."""
         self.prepare_priorities()
@@ -378,10 +385,67 @@ class RolloutStory(Team):
         self.admin.patch(make("Node", self.name), {"spec": {"unschedulable": True}})
         urgent = self.ranked_server("chat", 1, self.name, affinity=affinity)
         self.admin.patch(make("Node", self.name), {"spec": {"unschedulable": False}})
-        until("the node is open", lambda: not self.admin.get(make("Node", self.name))["spec"].get("taints"))
+        self.await_preemption(urgent, {"replicas": 2})
         patiently(lambda: self.agent.patch(make("Deployment", "search", self.name), {"spec": {"replicas": 2}}))
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
+
+    def ranked(self, kind, name, size, memory):
+        item = self.workload(kind, name, size, 0, fleet=self.name)
+        pod = item["spec"].get("jobTemplate", item)["spec"]["template"]["spec"]
+        pod["priorityClassName"], pod["containers"][0]["resources"]["limits"]["memory"] = self.name, memory
+        return item
+
+    def drained_set(self):
+        """The replacement of a pod on a cordoned node cannot take the room of its predecessor."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1800Gi")
+        spare = self.admin.create(node(f"{self.name}-spare", {"fleet": self.name}))
+        # Until the new node takes pods, the scheduler would preempt instead.
+        self.admin.delete(self.ranked_server("probe", 0, memory="600Gi"))
+        item, pod = self.admin.create(self.ranked("StatefulSet", "chat", 2, "600Gi")), make("Pod", "chat-1", self.name)
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        patiently(lambda: self.agent.delete(pod))
+        until("it is replaced", lambda: len(self.observer.of(self.name, "chat")) == 3)
+        until("it is ready again", lambda: self.status(item).get("readyReplicas") == 2)
+        self.admin.patch(spare, {"spec": {"unschedulable": True}})
+        self.await_preemption(item, {"template": {"metadata": {"annotations": {"example.com/try": "1"}}}})
+        self.refused(lambda: self.agent.delete(pod), "preempt up to 1")
+        self.refused(lambda: self.set_image(self.agent, item), "preempt up to 1")
+        self.note = "no pod was preempted"
+
+    def missing_pods(self):
+        """Pods that are Pending, or that a broken pod or a schedule holds back, have no room to hand over."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1500Gi")
+        large, stuck = self.ranked("StatefulSet", "large", 1, "3000Gi"), self.ranked("StatefulSet", "stuck", 3, "200Gi")
+        stuck["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        nightly = self.ranked("CronJob", "nightly", 1, "600Gi")
+        nightly["spec"]["schedule"] = "0 3 29 2 *"
+        for item in large, stuck, nightly:
+            self.admin.create(item)
+        until("its first pod runs", lambda: self.observer.running(self.name, "stuck"))
+        smaller = {"name": "main", "resources": {"limits": {"memory": "1600Gi"}}}
+        patch = {"spec": {"template": {"spec": {"containers": [smaller]}}}}
+        self.refused(lambda: self.agent.patch(large, patch, media="strategic-merge-patch+json"), "preempt up to 1")
+        self.refused(lambda: self.set_image(self.agent, stuck, "2"), "preempt up to 1")
+        self.set_image(self.admin, stuck, "2")
+        self.refused(lambda: self.agent.delete(make("Pod", "stuck-0", self.name)), "preempt up to 1")
+        self.refused(lambda: self.agent.patch(nightly, {"spec": {"schedule": "* * * * *"}}), "preempt up to 1")
+        self.note = "no pod was preempted"
+
+    def reloaded_room(self):
+        """A rollout needs room whether the agent starts it, or a reloader."""
+        settings = self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        reload = {"metadata": {"annotations": {"configmap.reloader.stakater.com/reload": "app"}}}
+        item = self.server("search", 5)
+        self.admin.patch(item, reload)
+        self.waits(lambda: self.agent.patch(settings, {"data": {"a": "2"}}))
+        self.admin.delete(item)
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1200Gi")
+        self.admin.patch(self.ranked_server("chat", 0, self.name, memory="600Gi"), reload)
+        self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "preempt up to 1")
 
     def shared_room(self):
         """The node has room for either new pod, but not for both."""

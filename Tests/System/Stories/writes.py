@@ -6,7 +6,7 @@ import http.client
 import ssl
 from concurrent.futures import ThreadPoolExecutor
 
-from api import Failure, make, require, run, until
+from api import Failure, make, require, until
 from team import Team, patiently
 
 
@@ -287,7 +287,8 @@ class WriteStory(Team):
     def owner_chain(self):
         """The garbage collector follows owner references through objects that run nothing."""
         item = make("ConfigMap", "root", self.name)
-        middle = self.create_dependent(make("ConfigMap", "middle", self.name), patiently(lambda: self.agent.create(item)))
+        owner = patiently(lambda: self.agent.create(item))
+        middle = self.create_dependent(make("ConfigMap", "middle", self.name), owner)
         self.create_dependent(self.workload("Deployment", "web", 1, 0), middle)
         self.refused(lambda: self.agent.delete(item), "Deployment web, which it owns")
         item = self.workload("Job", "train", 1, 0)

@@ -43,6 +43,12 @@ package struct Neighbors: Sendable, Hashable {
 
     package init() {}
 
+    /// Empty unless all objects of the kind were read.
+    func objects(of kind: TargetKind) -> [JSONValue] {
+        guard case .found(let objects)? = answers[Query(kind: kind.inVersion1)] else { return [] }
+        return objects
+    }
+
     /// The API server itself refuses an eviction that a disruption budget does not allow, and the client then retries.
     package static var ofEviction: Neighbors {
         var neighbors = Neighbors()

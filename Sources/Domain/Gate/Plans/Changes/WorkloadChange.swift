@@ -87,7 +87,7 @@ final class WorkloadChange: Sendable {
         self.mayGrow = mayGrow
         if new?.podSets.contains(where: { context.priority(of: $0).outranksWork }) == true {
             let whole = Self.shapes(of: changes, context.policies.workloadKinds, withAllRequests: true)
-            rankedPods = whole.after?.rankedPods(beyond: whole.before, through: change, in: context) ?? []
+            rankedPods = whole.after?.rankedPods(beyond: whole.before, through: change, of: request, in: context) ?? []
         } else {
             rankedPods = []
         }

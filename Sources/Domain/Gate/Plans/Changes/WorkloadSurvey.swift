@@ -5,6 +5,8 @@ import KubeCore
 struct WorkloadSurvey: Sendable {
     /// By the place of the change in the request.
     private(set) var changes: [Int: WorkloadChange] = [:]
+    /// The other workloads that a reloader restarts because of the request. Their sizes stay, but their rollouts need room.
+    private(set) var reloaded: [WorkloadChange] = []
     /// The workloads that the request leaves as they are, by namespace.
     private var others: [String: [WorkloadShare]] = [:]
     private(set) var pools: PoolRoom
@@ -20,6 +22,7 @@ struct WorkloadSurvey: Sendable {
         pools = PoolRoom(context.commitments)
         ownLabels[request.namespace] = request.namespaceLabels
         grant = request.changes.first { $0.kind == .grant }.map { RequestedGrant($0, of: request, pools, in: context) }
+        reloaded = Self.reloaded(by: request, pools, in: context)
         let groups = Self.groups(in: request, context.policies.workloadKinds)
         guard !groups.isEmpty || hasTotals && context.policies.limitsPods else { return }
         setGrantRates(context)
@@ -74,6 +77,21 @@ struct WorkloadSurvey: Sendable {
 
     /// In the order of the request. Each workload appears once, so not as a rollback would leave it.
     var changed: [WorkloadChange] { changes.sorted { $0.key < $1.key }.map(\.value).filter { !$0.isInRollback } }
+
+    private static func reloaded(by request: ChangeRequest, _ pools: PoolRoom, in context: GateContext)
+        -> [WorkloadChange]
+    {
+        let restarts: [TargetChange] = request.changes.filter { !request.restores($0) }.flatMap(\.reloads)
+        guard !restarts.isEmpty else { return [] }
+        var seen: Set<WorkloadID> = Set(
+            request.changes.filter(\.changesTemplate).map { WorkloadID($0.kind, $0.target) })
+        return restarts.filter { seen.insert(WorkloadID($0.kind, $0.target)).inserted }.map { restart in
+            let counted: CountedWorkload? = context.commitments.workloads.first {
+                $0.isTarget(of: restart, in: request)
+            }
+            return WorkloadChange([restart], counted: counted, present: nil, of: request, pools, in: context)
+        }
+    }
 
     /// The places of the changes of each object that may have pods, the direct change first.
     private static func groups(in request: ChangeRequest, _ kinds: WorkloadKinds) -> [[Int]] {

@@ -4,26 +4,43 @@ import KubeCore
 
 extension EffectSearch {
     /// With one of these, Reloader or Wave restarts a workload when a ConfigMap or a Secret that it uses changes.
-    private static let automaticReloads: [String] = [
+    fileprivate static let automaticReloads: [String] = [
         "reloader.stakater.com/auto", "reloader.stakater.com/search", "wave.pusher.com/update-on-config-change",
     ]
+
+    fileprivate static let reloadedKinds: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
 
     /// Stands for a reloader's change of a spec.
     static let reload: JSONValue = ["template": ["metadata": ["annotations": ["reloaded": "(now)"]]]]
 
     /// A new value in a ConfigMap or a Secret gets the verdict of the restarts that it causes.
     mutating func searchReloads() {
-        // A file has no running pods.
-        guard change.targetUID != nil, !isDeletion, change.before != change.after else { return }
-        for kind in [TargetKind.deployment, .statefulSet, .daemonSet] {
-            for workload in answer(to: Neighbors.Query(kind: kind.inVersion1)) ?? [] where isReloaded(workload) {
-                let name: String = Self.name(of: workload)
+        guard change.mayCauseReloads else { return }
+        for kind in Self.reloadedKinds { _ = answer(to: Neighbors.Query(kind: kind.inVersion1)) }
+        for restart in change.reloads {
+            let cause: String = "lets a reloader restart \(restart.kind.name) \(Self.list([restart.target]))"
+            searchWorkload(in: restart, causedBy: cause)
+        }
+    }
+}
+
+extension TargetChange {
+    /// A file has no running pods.
+    fileprivate var mayCauseReloads: Bool {
+        kind.isReloadable && targetUID != nil && operation != .delete && before != after
+    }
+
+    /// The changes that a reloader makes in response to this one, as far as its neighbors show.
+    var reloads: [TargetChange] {
+        guard mayCauseReloads else { return [] }
+        return EffectSearch.reloadedKinds.flatMap { kind -> [TargetChange] in
+            state.neighbors.objects(of: kind).filter(isReloaded).map { workload in
                 var restart: TargetChange = TargetChange(
-                    name: change.name, kind: kind, target: name,
+                    name: name, kind: kind, target: EffectSearch.name(of: workload),
                     targetUID: workload[path: "metadata", "uid"]?.stringValue, before: workload["spec"],
-                    after: workload["spec"]?.merging(patch: Self.reload))
-                restart.state = WorkloadState(of: workload)
-                searchWorkload(in: restart, causedBy: "lets a reloader restart \(kind.name) \(Self.list([name]))")
+                    after: workload["spec"]?.merging(patch: EffectSearch.reload))
+                (restart.state, restart.labels) = (WorkloadState(of: workload), PodView(workload).labels)
+                return restart
             }
         }
     }
@@ -31,17 +48,19 @@ extension EffectSearch {
     private func isReloaded(_ workload: JSONValue) -> Bool {
         let template: JSONValue? = workload[path: "spec", "template"]
         // Reloader also has annotations for each of the two kinds. With `reload`, the pods need not use the object.
-        let prefix: String = "\(change.kind.name.lowercased()).reloader.stakater.com/"
-        func used() -> [String] { change.kind == .secret ? Self.secrets(in: template) : Self.configMaps(in: template) }
+        let prefix: String = "\(kind.name.lowercased()).reloader.stakater.com/"
+        func used() -> [String] {
+            kind == .secret ? EffectSearch.secrets(in: template) : EffectSearch.configMaps(in: template)
+        }
         return [workload, template].contains { object in
             let annotations: [String: String] = (object?[path: "metadata", "annotations"]).texts
-            let isAutomatic: Bool = (Self.automaticReloads + [prefix + "auto"]).contains {
+            let isAutomatic: Bool = (EffectSearch.automaticReloads + [prefix + "auto"]).contains {
                 ["true", "t", "1"].contains(annotations[$0]?.lowercased())
             }
             let listed: [Substring] = annotations[prefix + "reload"]?.split { $0 == "," || $0 == " " } ?? []
             // Reloader reads each entry as a regular expression, so one that is not a plain name may match.
-            return (isAutomatic && used().contains(change.target))
-                || listed.contains { $0 == change.target || $0.contains(where: "*+?[(|{\\^$".contains) }
+            return (isAutomatic && used().contains(target))
+                || listed.contains { $0 == target || $0.contains(where: "*+?[(|{\\^$".contains) }
         }
     }
 }

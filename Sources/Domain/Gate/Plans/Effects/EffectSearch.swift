@@ -85,10 +85,11 @@ struct EffectSearch {
         search.searchWorkload()
         unasked = search.unasked
         if let stop = search.stop {
-            restarts.append(
-                PodStop(
-                    kind: stop.kind, name: stop.name, remaining: stop.remaining, generation: stop.generation,
-                    isRestart: true))
+            var restart = PodStop(
+                kind: stop.kind, name: stop.name, remaining: stop.remaining, generation: stop.generation,
+                isRestart: true)
+            restart.rollout = stop.rollout
+            restarts.append(restart)
         }
         for effect in search.found.map(\.effect) {
             add(effect.type, effect.text, isOutage: effect.isOutage == true, cause: "\(cause), which ")

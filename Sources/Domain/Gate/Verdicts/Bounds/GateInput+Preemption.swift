@@ -7,8 +7,8 @@ extension GateInput {
     /// The approver of a grant has accepted its priority classes.
     private var rankedPods: [RankedPods] {
         guard request.grant == nil else { return [] }
-        return workloads.changed.flatMap(\.rankedPods)
-            + request.changes.compactMap { $0.rankedReplacement(in: context) }
+        return (workloads.changed + workloads.reloaded).flatMap(\.rankedPods)
+            + request.changes.compactMap { $0.rankedReplacement(in: request.namespace, context) }
     }
 
     /// Why the new pods of a change can stop the pods of other workloads; nil if they have room, or outrank none.

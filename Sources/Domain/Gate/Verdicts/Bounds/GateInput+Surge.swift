@@ -8,7 +8,7 @@ extension GateInput {
     /// - Parameter extraGPUs: of each changed workload.
     func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
     {
-        let surging: [WorkloadChange] = workloads.changed.filter {
+        let surging: [WorkloadChange] = (workloads.changed + workloads.reloaded).filter {
             extraGPUs($0) > 0 || ($0.unusedRangeGPUs != nil && $0.most.after.gpusOutside > 0)
                 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
         }
@@ -124,7 +124,9 @@ extension GateInput {
             let seen: Int64? = context.commitments.existing[tree.namespace]?.workloads.objects[id]?.observedGeneration
             if seen ?? 0 <= stop.generation ?? 0 { rollouts[id] = rollout }
         }
-        for change in request.changes { rollouts[WorkloadID(change.kind, change.target)] = nil }
+        for change in request.changes + workloads.reloaded.map(\.change) {
+            rollouts[WorkloadID(change.kind, change.target)] = nil
+        }
         return rollouts
     }
 }

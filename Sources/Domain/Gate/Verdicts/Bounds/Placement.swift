@@ -26,18 +26,6 @@ struct Placement {
     }
 }
 
-extension NodeLoads.Offer {
-    fileprivate func suits(_ pods: RankedPods, named name: String) -> Bool {
-        let requests: [String: Int] = pods.demand.resources
-        return requests.allSatisfy { resources[$0.key] ?? 0 >= $0.value }
-            && pods.selection.tolerates(taints, requesting: Set(requests.keys))
-            && (pods.selection.isTooLarge
-                || pods.selection.terms.contains { term in
-                    term.allSatisfy { $0.allows($0.key == LabelTest.nodeName ? name : labels[$0.key]) }
-                })
-    }
-}
-
 /// What new pods can take of a node without stopping any work.
 private struct NodeRoom {
     private let holders: [NodeLoads.Occupant]
