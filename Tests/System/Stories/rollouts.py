@@ -370,7 +370,8 @@ class RolloutStory(Team):
     def await_preemption(self, item, spec):
         """The controller learns of a changed node a moment later. A dry run shows when it has."""
         identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
-        command = ["patch", item["kind"], item["metadata"]["name"], "--dry-run=server", "-p", json.dumps({"spec": spec})]
+        patch = json.dumps({"spec": spec})
+        command = ["patch", item["kind"], item["metadata"]["name"], "--dry-run=server", "-p", patch]
         until("it is foreseen", lambda: "can then" in run("kubectl", *identity, *command, check=False), 60, every=1)
 
     def confined_pods(self):
