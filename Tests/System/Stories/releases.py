@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from api import Refusal, documents, make, require, run, until
+from machines import node
 from team import Team, patiently
 
 
@@ -104,6 +105,49 @@ class ChartStory(ReleaseStory):
         text = self.helm("upgrade", "web", self.chart)
         require("exceed the limit of 5" in text, f"helm upgrade: {text}")
         require(self.admin.get(make("Deployment", "a", self.name))["spec"]["replicas"] == 3, "it was refused halfway")
+
+    def spread_pods(self):
+        """Both workloads fit only if the smaller pods share a node, but the scheduler spreads them."""
+
+        def sized(name, size, memory, priority=self.name):
+            item = self.workload("Deployment", name, size, 0, fleet=self.name)
+            pod = item["spec"]["template"]["spec"]
+            pod["priorityClassName"], pod["containers"][0]["resources"]["limits"]["memory"] = priority, memory
+            return item
+
+        run("kubectl", "create", "priorityclass", self.name, "--value=1000")
+        for suffix in "ab":
+            self.admin.create(node(f"{self.name}-{suffix}", {"fleet": self.name}))
+        other = self.admin.create(sized("db", 2, "1800Gi", None))
+        until("both nodes are in use", lambda: self.status(other).get("readyReplicas") == 2)
+        self.save(sized("a", 0, "100Gi"), sized("b", 0, "200Gi"))
+        run("helm", "install", "web", self.chart, "-n", self.name)
+        self.save(sized("a", 2, "100Gi"), sized("b", 1, "200Gi"))
+        text = self.helm("upgrade", "web", self.chart)
+        require("can then preempt" in text and "interlock wait helm-" in text, f"helm upgrade: {text}")
+
+    def save_secret_beside(self, value, count, data):
+        secret = make("Secret", "key", self.name, stringData={"a": str(value)})
+        self.save(secret, *(make("ConfigMap", f"part-{number}", self.name, data=data) for number in range(count)))
+
+    def large_objects(self):
+        """The API server refuses the controller's own dry run before it has read a large object."""
+        for value in range(4):
+            self.save_secret_beside(value, 4, {"value": str(value), "panels": "x" * 240_000})
+            if not value:
+                run("helm", "install", "web", self.chart, "-n", self.name)
+                continue
+            text = self.helm("upgrade", "web", self.chart)
+            require("interlock wait helm-" in text and "one object at a time" not in text, f"helm upgrade: {text}")
+
+    def unplanned_rollback(self):
+        """A rollback that is refused halfway has made a revision, so its repetition must name the target."""
+        for value in 1, 2:
+            # Together, they are too large for a plan.
+            self.save_secret_beside(value, 10, {"panels": "x" * 900_000})
+            run("helm", "upgrade", "--install", "web", self.chart, "-n", self.name)
+        text = self.helm("rollback", "web")
+        require("one object at a time" in text and "allowed once: helm rollback web " in text, f"helm rollback: {text}")
 
     def hook_tag(self):
         """The hook has versions of its own, and its rollback must not run an image that the approver did not see."""

@@ -448,6 +448,33 @@ class RolloutStory(Team):
         self.admin.patch(self.ranked_server("chat", 0, self.name, memory="600Gi"), reload)
         self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "preempt up to 1")
 
+    def crowded_undo(self):
+        """The pods of the failed revision still hold their room when the earlier ones return."""
+        self.prepare_priorities()
+        item = self.admin.create(self.ranked("Deployment", "chat", 4, "250Gi"))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 4)
+        self.set_image(self.admin, item)
+        until("the rollout is stuck", lambda: self.observer.running(self.name, "chat") == 5)
+        self.ranked_server("db", 0, memory="700Gi")
+        self.refused(lambda: self.set_image(self.agent, item, "1"), "preempt up to 1")
+        self.note = "no pod was preempted"
+
+    def avoided_pod(self):
+        """The node has room, but the new pod must not share it with a pod that has the same label."""
+        self.prepare_priorities()
+        other, item = self.ranked("Deployment", "db", 1, "1Gi"), self.ranked("Deployment", "chat", 0, "1Gi")
+        for template in other["spec"]["template"], item["spec"]["template"]:
+            template["metadata"]["labels"] = template["metadata"]["labels"] | {"app": "shop"}
+        other["spec"]["template"]["spec"]["priorityClassName"] = None
+        term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "shop"}}}
+        rule = {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
+        item["spec"]["template"]["spec"]["affinity"] = {"podAntiAffinity": rule}
+        for workload in other, item:
+            self.admin.create(workload)
+        until("the other is ready", lambda: self.status(other).get("readyReplicas"))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "preempt up to 1")
+        self.note = "no pod was preempted"
+
     def shared_room(self):
         """The node has room for either new pod, but not for both."""
         self.prepare_priorities()

@@ -299,6 +299,24 @@ class WriteStory(Team):
         self.refused(lambda: self.agent.delete(item), "volume results, which it owns")
         self.note = "the dependents stayed"
 
+    def stopped_owner(self):
+        """A rollout or a scale-down deletes pods too, and with them what they own."""
+        item = self.person.create(self.workload("StatefulSet", "driver", 3, 0))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.create_dependent(self.claim("results"), self.admin.get(make("Pod", "driver-1", self.name)))
+        words = "can delete the volume results"
+        image = {"spec": {"template": {"spec": {"containers": [{"name": "main", "image": "example.com/model:2"}]}}}}
+        self.refused(lambda: self.agent.patch(item, image, media="strategic-merge-patch+json"), words)
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), words)
+        job = self.workload("Job", "train", 1, 0)
+        patiently(lambda: self.agent.create(job))
+        until("it runs", lambda: self.observer.running(self.name, "train"))
+        pod = next(pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "train")
+        self.create_dependent(self.claim("model"), pod | {"apiVersion": "v1", "kind": "Pod"})
+        self.refused(lambda: self.agent.patch(job, {"spec": {"suspend": True}}), "can delete the volume model")
+        self.note = "the volumes stayed"
+
     def owned_parts(self):
         """A ConfigMap or a Service can go with its owner, unless the pods of others need it."""
         item, web = self.workload("Deployment", "tool", 1, 0), self.workload("Deployment", "web", 1, 0)

@@ -31,8 +31,10 @@ package struct NodeLoads: Sendable {
         let workload: WorkloadID?
         let priority: Int64
         let isTerminating: Bool
-        /// Whether its anti-affinity can keep the pods of other workloads off its node.
-        let avoidsOthers: Bool
+        /// As `key=value,…`, which takes a fraction of the memory of a dictionary.
+        private let packedLabels: String
+        /// The selectors of its required anti-affinity.
+        private let avoided: [JSONValue]
 
         var resources: [String: Int] { template.set.demand?.resources ?? [:] }
 
@@ -41,10 +43,19 @@ package struct NodeLoads: Sendable {
             workload = owner?.withoutReplicaSet
             priority = pod.integer(at: "spec", "priority") ?? 0
             isTerminating = pod.string(at: "metadata", "deletionTimestamp") != nil
-            let avoided: [JSONValue] = PodDemand.selectors(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
-            avoidsOthers =
-                !avoided.isEmpty
-                && PodDemand.avoidsOthers(avoided, labels: (pod["metadata"]?["labels"]?.value).texts)
+            avoided = PodDemand.selectors(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
+            packedLabels = (pod["metadata"]?["labels"]?.value).texts.map { "\($0)=\($1)" }.joined(separator: ",")
+        }
+
+        /// Whether the anti-affinity of either forbids that they share a node.
+        func repels(_ pods: RankedPods) -> Bool {
+            if avoided.contains(where: { Optional($0).selects(pods.labels) }) { return true }
+            guard !pods.demand.avoided.isEmpty else { return false }
+            var labels: [String: String] = [:]
+            for pair in packedLabels.split(separator: ",") {
+                labels[String(pair.prefix { $0 != "=" })] = String(pair.drop { $0 != "=" }.dropFirst())
+            }
+            return pods.demand.avoided.contains { Optional($0).selects(labels) }
         }
     }
 

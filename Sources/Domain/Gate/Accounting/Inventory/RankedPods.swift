@@ -7,6 +7,5 @@ struct RankedPods: Sendable {
     let selection: NodeSelection
     let priority: PodPriority
     var demand: PodDemand
-    /// Whether a pod can be in their way even on a node with enough resources.
-    let conflictsWithOthers: Bool
+    let labels: [String: String]
 }

@@ -15,7 +15,7 @@ extension RankedPods {
         priority = context.priority(of: set)
         guard priority.outranksWork, let needed = set.demand else { return nil }
         (self.workload, demand, selection) = (workload, needed, selecting ?? set.placement.selection)
-        conflictsWithOthers = needed.hasHostPort || PodDemand.avoidsOthers(needed.avoided, labels: labels)
+        self.labels = labels
         // The claims of a StatefulSet's pod may exist, and be bound to a zone or a node.
         let hasClaims: Bool = spec?["volumeClaimTemplates"]?.arrayValue?.isEmpty == false
         demand.isConfined = needed.isConfined || hasClaims || workload?.kind == .daemonSet
@@ -64,7 +64,8 @@ extension WorkloadShape {
 extension TargetChange {
     /// The scheduler does not wait for terminating pods, and however briefly they stay, a preemption lasts.
     fileprivate var overlappingPods: Int {
-        guard !isUndoWithinRollout else { return 0 }
+        // The pods of the failed revision hold their room while those that they have displaced return.
+        guard !isUndoWithinRollout else { return max(0, (after?["replicas"].podCount ?? 0) - podsWithNewTemplate) }
         return max(surgePods, kind == .deployment && surgePods > 0 ? widenedRollout?.outdated ?? 0 : 0)
     }
 

@@ -16,6 +16,8 @@ struct Dependent {
     let kind: TargetKind
     let object: JSONValue
     let tie: Tie
+    /// The name of the target's pod that it goes with; nil if only the deletion of the target reaches it.
+    let pod: String?
     /// Whether it is the target, or is managed by a part of it.
     private let isPart: Bool
     /// Whether an operator manages it or its owners. An operator can make a workload of any kinds.
@@ -44,7 +46,7 @@ struct Dependent {
             "spec": change.before ?? [:], "status": change.state.status ?? [:],
         ]
         var all: [Dependent] = [
-            Dependent(kind: change.kind, object: target, tie: .managed, isPart: true, isOfOperator: false)
+            Dependent(kind: change.kind, object: target, tie: .managed, pod: nil, isPart: true, isOfOperator: false)
         ]
         // Owner references can form a cycle.
         var (seen, next): (Set<String>, Int) = ([target.objectUID], 0)
@@ -72,7 +74,9 @@ struct Dependent {
             tie = .spawned
         }
         return Dependent(
-            kind: childKind, object: child, tie: tie, isPart: isPart && tie != .foreign,
+            kind: childKind, object: child, tie: tie,
+            pod: pod ?? (isPart && childKind == .pod && tie == .managed ? EffectSearch.name(of: child) : nil),
+            isPart: isPart && tie != .foreign,
             isOfOperator: isOperator && tie == .managed)
     }
 

@@ -8,8 +8,8 @@ extension EffectSearch {
 
     /// The garbage collector deletes the objects that name a deleted object as their owner, whoever created them.
     mutating func searchDependents() {
-        guard isDeletion, !change.isOrphaning, change.through == nil, change.targetUID != nil else { return }
-        let all: [Dependent] = Dependent.all(of: change, among: possibleDependents(), kinds)
+        guard change.targetUID != nil else { return }
+        let all: [Dependent] = deletedDependents()
         let stopped: [Dependent] = all.filter { stopsWork($0) }
         add(.workLost, deleting: stopped, as: Self.list(stopped.map(\.title)))
         let claims: [Dependent] = all.filter { $0.kind == .claim && $0.tie == .foreign && !isFromTemplate($0.name) }
@@ -33,12 +33,50 @@ extension EffectSearch {
         add(.workLost, deleting: services, as: Self.list(services.map(\.title)), " and other workloads use")
     }
 
+    private mutating func deletedDependents() -> [Dependent] {
+        let field: String = "ttlSecondsAfterFinished"
+        let expires: Bool = change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
+        if change.through == nil, isDeletion ? !change.isOrphaning : expires {
+            return Dependent.all(of: change, among: possibleDependents(), kinds)
+        }
+        guard !isDeletion, kinds.mayRunPods(change.kind), let first = firstStoppedOrdinal, hasPodsWithDependents()
+        else { return [] }
+        return Dependent.all(of: change, among: possibleDependents(), kinds).filter { dependent in
+            dependent.pod.map { first == 0 || PodView(["metadata": ["name": .string($0)]]).ordinal >= first } == true
+        }
+    }
+
+    /// Nil if an update deletes no pod. It is 0 if it can delete any, as in all cases but the scale-down of a StatefulSet.
+    private var firstStoppedOrdinal: Int? {
+        guard ![.pod, .cronJob].contains(change.kind) else { return nil }
+        let isShrunk: Bool = decoded.contentDifferences.contains(where: \.stopsOrShrinks) || change.lowersMinimum
+        if (change.kind == .job
+            ? isShrunk || hasEarlierDeadline || self.isShrunk("parallelism") : change.replaceablePods != nil)
+        {
+            return 0
+        }
+        guard isShrunk else { return nil }
+        let least: Int? = change.through == nil ? change.after?["replicas"].podCount : change.state.minReplicasAfter
+        return change.kind == .statefulSet ? least ?? 0 : 0
+    }
+
+    /// Most pods own nothing, so a rollout reads only the metadata of the kinds that have data or pods.
+    private mutating func hasPodsWithDependents() -> Bool {
+        let objects: [JSONValue] = [TargetKind.pod, .claim, .job, .deployment, .statefulSet].flatMap {
+            answer(to: Neighbors.Query(kind: $0.inVersion1, isMetadataOnly: true)) ?? []
+        }
+        return objects.contains { $0.owners.contains { $0.kind == TargetKind.pod.name } }
+    }
+
     private mutating func add(
         _ type: PlannedEffect.Kind, deleting dependents: [Dependent], as words: String, _ remark: String = ""
     ) {
         guard !dependents.isEmpty else { return }
         add(
-            type, "also deletes \(words), which it owns\(remark)", reachesOthers: true,
+            type,
+            isDeletion
+                ? "also deletes \(words), which it owns\(remark)"
+                : "can delete \(words), which it or its pods own\(remark)", reachesOthers: true,
             dependents: dependents.map(\.title))
     }
 
@@ -97,7 +135,8 @@ extension EffectSearch {
 
     /// The claims from the templates of a StatefulSet have their own check.
     private func isFromTemplate(_ claim: String) -> Bool {
-        guard change.before?[path: "persistentVolumeClaimRetentionPolicy", "whenDeleted"] == "Delete" else {
+        let when: String = isDeletion ? "whenDeleted" : "whenScaled"
+        guard change.before?[path: "persistentVolumeClaimRetentionPolicy", when] == "Delete" else {
             return false
         }
         return (change.before?["volumeClaimTemplates"]?.arrayValue ?? []).contains { template in

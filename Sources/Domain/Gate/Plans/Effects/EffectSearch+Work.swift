@@ -78,12 +78,12 @@ extension EffectSearch {
     }
 
     /// Kubernetes counts a deadline from the start, so it may have passed already.
-    private var hasEarlierDeadline: Bool {
+    var hasEarlierDeadline: Bool {
         let field: String = "activeDeadlineSeconds"
         return change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
     }
 
-    private func isShrunk(_ field: String) -> Bool {
+    func isShrunk(_ field: String) -> Bool {
         guard let old = change.before?[field]?.integerValue, let new = change.after?[field]?.integerValue else {
             return false
         }

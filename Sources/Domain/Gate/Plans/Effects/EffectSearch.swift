@@ -83,6 +83,7 @@ struct EffectSearch {
         other.state.otherStops = (change.state.otherStops + restarts).filter { !$0.isAbout(other) }
         (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
         search.searchWorkload()
+        search.searchDependents()
         unasked = search.unasked
         if let stop = search.stop {
             var restart = PodStop(
@@ -91,8 +92,11 @@ struct EffectSearch {
             restart.rollout = stop.rollout
             restarts.append(restart)
         }
-        for effect in search.found.map(\.effect) {
-            add(effect.type, effect.text, isOutage: effect.isOutage == true, cause: "\(cause), which ")
+        for other in search.found {
+            let effect: PlannedEffect = other.effect
+            add(
+                effect.type, effect.text, isOutage: effect.isOutage == true, cause: "\(cause), which ",
+                reachesOthers: other.reachesOthers, dependents: effect.dependents)
         }
     }
 

@@ -67,7 +67,7 @@ extension TargetChange {
     }
 
     /// The pods that an undo keeps. Zero if the pods or the revisions were not read.
-    private var podsWithNewTemplate: Int {
+    var podsWithNewTemplate: Int {
         guard let query = revisionQuery, case .found(let revisions)? = state.neighbors.answers[query],
             case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
         else { return 0 }

@@ -15,21 +15,21 @@ extension GateInput {
     var preemption: Finding? {
         let starting: [RankedPods] = rankedPods
         guard !starting.isEmpty else { return nil }
-        var placement = Placement(context.commitments.nodeLoads)
-        for arrival in placement.loads.arrivals where arrival.until > context.now && arrival.request != request.uid {
-            guard
-                arrival.namespace != request.namespace
-                    || !starting.contains(where: { $0.origin == arrival.pods.origin })
-            else { continue }
-            let bound: Int = placement.loads.pods(of: arrival.pods.workload, in: arrival.namespace).keys.count {
+        let loads: NodeLoads = context.commitments.nodeLoads
+        var all: [(pods: RankedPods, namespace: String)] = starting.map { ($0, request.namespace) }
+        for arrival in loads.arrivals where arrival.until > context.now && arrival.request != request.uid {
+            var pods: RankedPods = arrival.pods
+            if arrival.namespace == request.namespace, starting.contains(where: { $0.origin == pods.origin }) {
+                continue
+            }
+            pods.count -= loads.pods(of: pods.workload, in: arrival.namespace).keys.count {
                 !arrival.earlier.contains($0)
             }
-            var pods: RankedPods = arrival.pods
-            pods.demand.isConfined = false
-            _ = placement.place(pods.count - bound, of: pods, in: arrival.namespace)
+            if pods.count > 0 { all.append((pods, arrival.namespace)) }
         }
-        for pods in starting {
-            let victims: Int = placement.place(pods.count, of: pods, in: request.namespace)
+        let placement = Placement(of: all, loads)
+        for (index, pods) in starting.enumerated() {
+            let victims: Int = placement.victims(ofSet: index)
             if victims > 0 { return .preemptsPods(priorityClass: pods.priority.className, pods: victims) }
         }
         return nil

@@ -1,63 +1,78 @@
-/// Places new pods on the nodes of a cluster, to see whether the scheduler would have to stop others.
+/// Whether the scheduler can place new pods without stopping others, in whichever order and on whichever nodes it does that.
 struct Placement {
-    let loads: NodeLoads
-    private let nodes: [(key: String, value: NodeLoads.Offer)]
-    private var rooms: [String: NodeRoom] = [:]
+    private let loads: NodeLoads
+    private let starting: [RankedPods]
 
-    init(_ loads: NodeLoads) { (self.loads, nodes) = (loads, loads.offers.sorted { $0.key < $1.key }) }
-
-    /// - Returns: how many running pods can be stopped for those that find no room.
-    mutating func place(_ count: Int, of ranked: RankedPods, in namespace: String) -> Int {
-        var (pods, missing, victims): (RankedPods, Int, Int) = (ranked, count, 0)
-        // Unlike its template, the running pods of a workload include injected sidecars. An operator's pods can differ.
-        if let workload = pods.workload, Neighbors.podOwners.contains(workload.kind) {
+    /// - Parameter starting: all pods that are about to start, with their namespaces.
+    init(of starting: [(pods: RankedPods, namespace: String)], _ loads: NodeLoads) {
+        self.loads = loads
+        self.starting = starting.map { ranked, namespace in
+            // Unlike its template, the running pods of a workload include injected sidecars. An operator's pods can differ.
+            guard let workload = ranked.workload, Neighbors.podOwners.contains(workload.kind) else { return ranked }
+            var pods: RankedPods = ranked
             for pod in loads.pods(of: workload, in: namespace).values {
                 pods.demand.resources.merge(pod.resources.filter { !$0.key.contains("/") }, uniquingKeysWith: max)
             }
+            return pods
         }
-        for (name, offer) in nodes where missing > 0 && offer.suits(pods, named: name) {
-            var room: NodeRoom = rooms[name] ?? NodeRoom(offer, Array((loads.occupants[name] ?? [:]).values))
-            let placed: Int = room.place(missing, of: pods)
-            if placed < missing { victims += room.victims(of: pods) }
-            // Interlock cannot tell which nodes are left to confined pods, so each of them must do.
-            if !pods.demand.isConfined { (missing, rooms[name]) = (missing - placed, room) }
+    }
+
+    /// How many running pods can be stopped for one of the starting sets; 0 if all its pods find room.
+    func victims(ofSet index: Int) -> Int {
+        let pods: RankedPods = starting[index]
+        var (places, victims): (Int, Int) = (0, 0)
+        // For each other set, the most places that one of its pods can take away.
+        var taken: [Int: Int] = [:]
+        for (name, offer) in loads.offers where offer.suits(pods, named: name) {
+            let room = NodeRoom(offer, Array((loads.occupants[name] ?? [:]).values), for: pods)
+            var left: Int = room.places
+            for (other, rival) in starting.enumerated() where other != index && offer.suits(rival, named: name) {
+                let each: Int = min(room.places, pods.demand.places(takenBy: rival.demand))
+                taken[other] = max(taken[other] ?? 0, each)
+                left -= each * rival.count
+            }
+            places += room.places
+            if left < pods.count { victims += room.victims }
         }
-        return missing > 0 ? victims : 0
+        // Interlock cannot tell which nodes are left to confined pods, so each of them must do.
+        let free: Int = taken.reduce(places) { $0 - $1.value * starting[$1.key].count }
+        return pods.demand.isConfined || free < pods.count ? victims : 0
     }
 }
 
-/// What new pods can take of a node without stopping any work.
+extension PodDemand {
+    /// How many such pods fewer can fit on a node beside the other one.
+    fileprivate func places(takenBy other: PodDemand) -> Int {
+        resources.map { ((other.resources[$0.key] ?? 0) + $0.value - 1) / $0.value }.max() ?? 0
+    }
+}
+
+/// What one node has for new pods of one size.
 private struct NodeRoom {
-    private let holders: [NodeLoads.Occupant]
-    private var free: [String: Int]
+    /// How many of them fit without stopping any work.
+    let places: Int
+    /// The running pods that can be in the way of one more. The scheduler stops none if even all of them would not make room.
+    let victims: Int
 
-    init(_ offer: NodeLoads.Offer, _ occupants: [NodeLoads.Occupant]) {
+    init(_ offer: NodeLoads.Offer, _ occupants: [NodeLoads.Occupant], for pods: RankedPods) {
         // A negative priority marks pods that exist to give way. The scheduler does not wait for other terminating pods.
-        holders = occupants.filter { $0.priority >= 0 }
-        free = offer.resources
-        for (name, amount) in holders.lazy.flatMap(\.resources) { free[name, default: 0] -= amount }
-    }
-
-    /// - Returns: how many of the pods are certain to find room.
-    mutating func place(_ count: Int, of pods: RankedPods) -> Int {
-        guard !holders.contains(where: { $0.avoidsOthers || pods.conflictsWithOthers }) else { return 0 }
-        let requests: [String: Int] = pods.demand.resources
-        let placed: Int = max(0, requests.reduce(count) { min($0, (free[$1.key] ?? 0) / max(1, $1.value)) })
-        free.merge(requests.mapValues { -$0 * placed }, uniquingKeysWith: +)
-        return placed
-    }
-
-    /// The running pods that can be in the way of one more pod. The scheduler stops none if even all of them would not make room.
-    func victims(of pods: RankedPods) -> Int {
+        let holders: [NodeLoads.Occupant] = occupants.filter { $0.priority >= 0 }
         let lower: [NodeLoads.Occupant] = holders.filter { $0.priority < pods.priority.value }
-        let lacking: [String: Int] = pods.demand.resources.filter { free[$0.key] ?? 0 < $0.value }
-        let makesRoom: Bool = lacking.allSatisfy { name, amount in
-            lower.reduce(free[name] ?? 0) { $0 + ($1.resources[name] ?? 0) } >= amount
-        }
-        guard makesRoom else { return 0 }
-        return lower.count { pod in
+        let requests: [String: Int] = pods.demand.resources
+        var free: [String: Int] = offer.resources
+        for (name, amount) in holders.lazy.flatMap(\.resources) { free[name, default: 0] -= amount }
+        // The host ports of the running pods are unknown.
+        let isBlocked: Bool = holders.contains { pods.demand.hasHostPort || $0.repels(pods) }
+        let fitting: Int = isBlocked ? 0 : max(0, requests.map { (free[$0.key] ?? 0) / $0.value }.min() ?? 0)
+        let lacking: [String: Int] = requests.mapValues { $0 * (fitting + 1) }.filter { free[$0.key] ?? 0 < $0.value }
+        let makesRoom: Bool =
+            lacking.allSatisfy { name, amount in
+                lower.reduce(free[name] ?? 0) { $0 + ($1.resources[name] ?? 0) } >= amount
+            } && !holders.contains { $0.priority >= pods.priority.value && !$0.isTerminating && $0.repels(pods) }
+        let inTheWay: Int = lower.count { pod in
             !pod.isTerminating
-                && (pods.conflictsWithOthers || pod.avoidsOthers || pod.resources.keys.contains { lacking[$0] != nil })
+                && (pods.demand.hasHostPort || pod.repels(pods) || pod.resources.keys.contains { lacking[$0] != nil })
         }
+        (places, victims) = (fitting, makesRoom ? inTheWay : 0)
     }
 }

@@ -231,18 +231,21 @@ struct WriteJudge: Sendable {
         guard verdict.outcome == .approvalNeeded, !write.review.isDryRun else { return verdict }
         // Helm sends several writes at once, and they must find each other's task.
         return try await context.recentRequests.inTurn(of: write.command) { [verdict] in
-            try await askForApproval(of: write, verdict, existing: earlier)
+            try await askForApproval(
+                of: write, verdict, existing: earlier,
+                command: context.helmCommands.rollbackCommand(
+                    of: write.review.user, in: write.namespace, at: context.now()))
         }
     }
 
     /// The change of one write, with what it depends on in the cluster.
-    func changes(of part: ObjectWrite, named name: String, in write: AgentWrite, knowing neighbors: Neighbors? = nil)
+    func changes(of part: ObjectWrite, named name: String, in write: AgentWrite)
         async throws -> [TargetChange]
     {
         try await TargetAccess(task: write.task.key, context: context, marksTargets: false, dryRuns: nil).planning {
             try $0.changes(
                 of: part, named: name, isForApproval: false,
-                neighbors: write.review.subresource == "eviction" ? .ofEviction : neighbors ?? Neighbors())
+                neighbors: write.review.subresource == "eviction" ? .ofEviction : Neighbors())
         }
     }
 

@@ -20,6 +20,7 @@ final class HelmCommands: Sendable {
     private let planning: Mutex<Set<String>> = Mutex([])
     private let pruned: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
     private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
+    private let rollbacks: Mutex<[(release: Release, revision: Int?, at: Timestamp)]> = Mutex([])
 
     /// One plan for each namespace at a time, so that no namespace can take all places.
     func beginPlan(in namespace: String) -> Bool {
@@ -41,6 +42,22 @@ final class HelmCommands: Sendable {
         pruned.withLock { all in
             defer { all.removeAll { $0.release == release } }
             return all.filter { $0.release == release && now - $0.at < Self.prunedTime }.map(\.record)
+        }
+    }
+
+    /// - Parameter revision: that it returns to; nil if its record cannot be read.
+    func beginRollback(of release: Release, to revision: Int?, at now: Timestamp) {
+        rollbacks.withLock { $0 = $0.suffix(255).filter { $0.release != release } + [(release, revision, now)] }
+    }
+
+    func endRollback(of release: Release) { rollbacks.withLock { $0.removeAll { $0.release == release } } }
+
+    /// The command that continues a running rollback after a refusal. Without a revision, it would return to the one that it has left.
+    func rollbackCommand(of user: String, in namespace: String, at now: Timestamp) -> String? {
+        rollbacks.withLock { $0 }.last {
+            $0.release.user == user && $0.release.namespace == namespace && now - $0.at < Self.rollbackTime
+        }.map {
+            "helm rollback \($0.release.name) \($0.revision.map(String.init) ?? "INTENDED_REVISION") -n \(namespace)"
         }
     }
 

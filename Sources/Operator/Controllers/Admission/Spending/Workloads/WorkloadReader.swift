@@ -16,6 +16,17 @@ package struct WorkloadReader: Sendable {
         func forget() { objects.withLock { $0 = [:] } }
     }
 
+    private final class Lists: Sendable {
+        let answers: Mutex<[Neighbors.Query: Neighbors.Answer]> = Mutex([:])
+    }
+
+    @TaskLocal private static var sharedLists: Lists?
+
+    /// Reads each list of neighbors about once, for the changes of one request.
+    static func sharingLists<Value>(in work: () async throws -> Value) async throws -> Value {
+        try await $sharedLists.withValue(Lists()) { try await work() }
+    }
+
     private let client: ReadingClient
     private let namespace: String
     private var memory: Memory?
@@ -155,8 +166,9 @@ package struct WorkloadReader: Sendable {
     /// The change with the other objects that its effects depend on.
     func withNeighbors(_ change: TargetChange, under policies: PolicySet) async throws -> TargetChange {
         var change = change
-        while let query = policies.openQueries(about: change).first {
-            change.state.neighbors.answers[query] = try await answer(to: query)
+        while case let queries = policies.openQueries(about: change), !queries.isEmpty {
+            let answers: [Neighbors.Answer] = try await queries.mapConcurrently { try await answer(to: $0) }
+            change.state.neighbors.answers.merge(zip(queries, answers)) { $1 }
         }
         return change
     }
@@ -197,6 +209,13 @@ package struct WorkloadReader: Sendable {
     }
 
     private func answer(to query: Neighbors.Query) async throws -> Neighbors.Answer {
+        if let known = Self.sharedLists?.answers.withLock({ $0[query] }) { return known }
+        let answer: Neighbors.Answer = try await read(query)
+        Self.sharedLists?.answers.withLock { $0[query] = answer }
+        return answer
+    }
+
+    private func read(_ query: Neighbors.Query) async throws -> Neighbors.Answer {
         let labels: [String] = query.labels.map { "\($0.key)=\($0.value)" }.sorted()
         do {
             if query.isMetadataOnly { return .found(try await client.metadata(of: query.kind, in: namespace)) }

@@ -64,8 +64,14 @@ extension WriteJudge {
     private func plan(_ command: HelmRelease.Command, of record: AgentWrite) async throws -> (
         whole: AgentWrite, planner: HelmPlanner
     ) {
-        try await planning(record) {
+        let noteRollback: @Sendable (Int?) -> Void = { revision in
+            guard command == .rollback, !record.review.isDryRun else { return }
+            context.helmCommands.beginRollback(of: record.release, to: revision, at: context.now())
+        }
+        noteRollback(nil)
+        return try await planning(record) {
             let release = try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:])
+            noteRollback(release.restoredRevision)
             let planner = try await HelmPlanner(command, of: release, in: record.namespace, context)
             let title: String = command.objective(for: record.release.name)
             return (try await request(for: try await planner.writes(), titled: title, sentWith: record), planner)
@@ -115,17 +121,11 @@ extension WriteJudge {
     {
         var whole: AgentWrite = record.standing(
             for: writes, rollback: rollback, addingVolumes: addingVolumes, titled: title, in: context.cluster)
-        // Each deletion, and each update of a ConfigMap or a Secret, needs the same lists of workloads.
-        var lists: [WriteVerb: Neighbors] = [:]
-        for (verb, parts) in Dictionary(grouping: whole.parts.filter(\.readsAllWorkloads), by: \.verb)
-        where parts.count > 1 {
-            let first: ObjectWrite = parts.first { ProtectedKinds.reason($0.target.kind) == nil } ?? parts[0]
-            lists[verb] = try await changes(of: first, named: AgentWrite.name, in: whole).first?.state.neighbors
-        }
-        let found: [[TargetChange]] = try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
-            [whole, lists] in
-            try await changes(
-                of: $0.0, named: $0.1.name, in: whole, knowing: $0.0.readsAllWorkloads ? lists[$0.0.verb] : nil)
+        // Most changes need the same lists of the namespace.
+        let found: [[TargetChange]] = try await WorkloadReader.sharingLists { [whole] in
+            try await Array(zip(whole.parts, whole.task.spec.writes)).mapConcurrently {
+                try await changes(of: $0.0, named: $0.1.name, in: whole)
+            }
         }
         // Only the workload of an autoscaler tells whether it has volumes, and the names of the writes depend on that.
         let scalers: [Int] = writes.indices.filter {
@@ -271,10 +271,6 @@ extension WriteJudge {
         }
         return nil
     }
-}
-
-extension ObjectWrite {
-    fileprivate var readsAllWorkloads: Bool { verb == .delete || (verb == .update && target.kind.isReloadable) }
 }
 
 extension AgentTask {

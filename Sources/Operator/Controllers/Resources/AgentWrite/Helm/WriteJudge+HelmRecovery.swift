@@ -23,8 +23,10 @@ extension WriteJudge {
             write.review.earlierReleaseStatus != status
         {
             commands.note(write.release, hasFailed: status == "failed", at: now)
+            commands.endRollback(of: write.release)
         }
         guard let command = write.helmCommand else { return [] }
+        if !passes { commands.endRollback(of: write.release) }
         var lost: [String] = []
         for record in commands.takePruned(of: write.release, at: now)
         where !passes && [.upgrade, .rollback].contains(command) {
