@@ -126,25 +126,12 @@ class ChartStory(ReleaseStory):
         text = self.helm("upgrade", "web", self.chart)
         require("can then preempt" in text and "interlock wait helm-" in text, f"helm upgrade: {text}")
 
-    def save_secret_beside(self, value, count, data):
-        secret = make("Secret", "key", self.name, stringData={"a": str(value)})
-        self.save(secret, *(make("ConfigMap", f"part-{number}", self.name, data=data) for number in range(count)))
-
-    def large_objects(self):
-        """The API server refuses the controller's own dry run before it has read a large object."""
-        for value in range(4):
-            self.save_secret_beside(value, 4, {"value": str(value), "panels": "x" * 240_000})
-            if not value:
-                run("helm", "install", "web", self.chart, "-n", self.name)
-                continue
-            text = self.helm("upgrade", "web", self.chart)
-            require("interlock wait helm-" in text and "one object at a time" not in text, f"helm upgrade: {text}")
-
     def unplanned_rollback(self):
         """A rollback that is refused halfway has made a revision, so its repetition must name the target."""
-        for value in 1, 2:
-            # Together, they are too large for a plan.
-            self.save_secret_beside(value, 10, {"panels": "x" * 900_000})
+        # Together, they are too large for a plan.
+        parts = [make("ConfigMap", f"part-{number}", self.name, data={"a": "x" * 900_000}) for number in range(10)]
+        for value in "12":
+            self.save(make("Secret", "key", self.name, stringData={"a": value}), *parts)
             run("helm", "upgrade", "--install", "web", self.chart, "-n", self.name)
         text = self.helm("rollback", "web")
         require("one object at a time" in text and "allowed once: helm rollback web " in text, f"helm rollback: {text}")

@@ -448,6 +448,57 @@ class RolloutStory(Team):
         self.admin.patch(self.ranked_server("chat", 0, self.name, memory="600Gi"), reload)
         self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "preempt up to 1")
 
+    def labelled_pods(self):
+        """A budget can select a label that pods get at run time, and that no template has."""
+        item = self.server("db", 3, gpus=0)
+        for pod in [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "db"][:2]:
+            self.admin.patch(make("Pod", pod["metadata"]["name"], self.name), {"metadata": {"labels": {"lead": "1"}}})
+        spec = {"minAvailable": 2, "selector": {"matchLabels": {"lead": "1"}}}
+        self.admin.create(make("PodDisruptionBudget", "lead", self.name, spec=spec))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "lead requires 2")
+        self.refused(lambda: self.set_image(self.agent, item, "2"), "lead requires 2")
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+        self.note = "the budget held"
+
+    def fail_after(self, item, spec, meanwhile):
+        """A task changes the item, and then its Job fails. Returns the task's last status."""
+        name = item["metadata"]["name"]
+        job = self.workload("Job", f"{name}-check", 1, 0)["spec"] | {"backoffLimit": 0, "activeDeadlineSeconds": 600}
+        check = {"apiVersion": "batch/v1", "kind": "Job", "name": f"{name}-check"}
+        changes = [
+            {"name": "change", "target": {"apiVersion": "apps/v1", "kind": item["kind"], "name": name}, "spec": spec},
+            {"name": "check", "operation": "Run", "target": check, "spec": job},
+        ]
+        task = self.request(name, changes=changes, onFailure="Rollback")
+        until("the check runs", lambda: self.observer.running(self.name, f"{name}-check"))
+        meanwhile()
+        pods = self.observer.pods.all(self.name)
+        self.world.kubelets.finish(next(p for p in pods if p["metadata"]["labels"]["role"] == f"{name}-check"), code=1)
+        until("the task has ended", lambda: self.status(task)["phase"] in ("Failed", "RolledBack"), every=1)
+        return self.status(task)
+
+    def harmful_rollback(self):
+        """The rollback of a task is a write like any other, and nobody has approved it."""
+        store = self.server("store", 1, kind="StatefulSet", gpus=0)
+        spec = {"minAvailable": 2, "selector": store["spec"]["selector"]}
+        budget = make("PodDisruptionBudget", "store", self.name, spec=spec)
+        status = self.fail_after(store, {"replicas": 3}, lambda: self.admin.create(budget))
+        require("its rollback leaves 1 ready pod" in status["message"], status["message"])
+        broken = self.workload("Deployment", "chat", gpus=0)
+        broken["spec"]["strategy"] = {"type": "Recreate"}
+        broken["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        status = self.fail_after(self.admin.create(broken), image(2), lambda: None)
+        require("its rollback stops its 2 ready pods" in status["message"], status["message"])
+        self.note = "the ready pods stayed"
+
+    def restored_strategy(self):
+        """The API server adds settings to a rolling update, which must go with it."""
+        item = self.server("chat", 2, gpus=0)
+        self.admin.patch(item, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}})
+        status = self.fail_after(item, {"strategy": {"type": "RollingUpdate"}}, lambda: None)
+        require(status["phase"] == "RolledBack", status["message"])
+        self.note = "the strategy is back"
+
     def crowded_undo(self):
         """The pods of the failed revision still hold their room when the earlier ones return."""
         self.prepare_priorities()

@@ -47,7 +47,7 @@ extension EffectSearch {
     }
 
     /// Nil if an update deletes no pod. It is 0 if it can delete any, as in all cases but the scale-down of a StatefulSet.
-    private var firstStoppedOrdinal: Int? {
+    var firstStoppedOrdinal: Int? {
         guard ![.pod, .cronJob].contains(change.kind) else { return nil }
         let isShrunk: Bool = decoded.contentDifferences.contains(where: \.stopsOrShrinks) || change.lowersMinimum
         if (change.kind == .job

@@ -36,7 +36,14 @@ extension EffectSearch {
             add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
-        let isRelabeled: Bool = labels.map { $0 != PodView.template(in: change.before).labels } ?? false
+        // A pod can also have got a label at run time, which its replacement lacks.
+        let isRelabeled: Bool =
+            labels.map { new in
+                loss.turnover.stopped.contains {
+                    $0.labels.contains { new[$0.key] != $0.value && !Self.ownLabels.contains($0.key) }
+                }
+                    || new != PodView.template(in: change.before).labels
+            } ?? false
         // Beside the deletion of one of its pods, which becomes known later, a StatefulSet's rollout can leave fewer pods.
         if loss.kind == .statefulSet, loss.cause == .rollout, !loss.turnover.stopped.isEmpty {
             _ = answer(to: .budgets)
@@ -82,8 +89,7 @@ extension EffectSearch {
     private mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?) {
         let selector: JSONValue? = budget[path: "spec", "selector"]
         let stopped: Int = loss.turnover.stopped.count { selector.selects($0.labels) }
-        let isLeft: Bool =
-            newLabels.map(selector.selects) == false && selector.selects(PodView.template(in: change.before).labels)
+        let isLeft: Bool = newLabels.map(selector.selects) == false
         let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
         guard lost > 0 else { return }
         // The status of a budget lags behind a series of writes, so the pods are counted here.

@@ -5,7 +5,7 @@ import Text
 
 extension EffectSearch {
     /// Labels that differ between the pods of one workload.
-    private static let ownLabels: Set<String> = [
+    static let ownLabels: Set<String> = [
         "pod-template-hash", "controller-revision-hash", "statefulset.kubernetes.io/pod-name",
         "apps.kubernetes.io/pod-index", "pod-template-generation",
     ]

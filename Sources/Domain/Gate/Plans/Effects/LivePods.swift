@@ -159,11 +159,18 @@ extension EffectSearch {
             && ["replicas", "updatedReplicas"].allSatisfy { status[$0].podCount == ready }
         // The pods of a new workload can be ready before a busy controller has written its first status.
         let isInCluster: Bool = status["observedGeneration"] != nil || (ready == 0 && change.targetUID != nil)
-        guard !isSettled, isInCluster, let query = change.revisionQuery else {
+        guard !isSettled || mayHaveSelectedPods(), isInCluster, let query = change.revisionQuery else {
             return LivePods(ready: ready, of: change)
         }
         let found: [PodView] = pods(labelled: query.labels).filter(isOfTarget)
         return found.isEmpty ? LivePods(ready: ready, of: change) : LivePods(found, revisions(), of: change)
+    }
+
+    /// Whether a budget can select pods that the change stops by a label that their template lacks, such as that of a leader.
+    private mutating func mayHaveSelectedPods() -> Bool {
+        guard isDeletion || firstStoppedOrdinal != nil, change.targetUID != nil else { return false }
+        let labels: [String: String] = PodView.template(in: change.before).labels
+        return (answer(to: .budgets) ?? []).contains { !$0[path: "spec", "selector"].selects(labels) }
     }
 
     mutating func revisions() -> WorkloadRevisions {

@@ -49,6 +49,9 @@ struct WriteGate: Sendable {
         {
             return result
         }
+        if case .rollback = prepared.purpose, let loss = try await lossOfRollback(prepared.changes, of: task, at: now) {
+            return .refused(loss)
+        }
         if fresh == nil, case .change = prepared.purpose,
             let result = newGrant(
                 leftBy: admission.request(of: task, for: prepared.changes), of: task, at: now)
@@ -104,13 +107,8 @@ struct WriteGate: Sendable {
         async throws -> WriteResult?
     {
         guard let plan = task.status.plan else { return nil }
-        let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
-        var request: ChangeRequest = admission.request(of: task, for: changes)
+        var request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
         request.agent = agent
-        for index in request.changes.indices {
-            request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
-        }
-        request = context.recentStops.reserve(request, under: policies, at: now)
         var result: WriteResult?
         do throws(NotReady) {
             let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
@@ -127,6 +125,28 @@ struct WriteGate: Sendable {
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
+    }
+
+    private func lossOfRollback(_ changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
+        -> String?
+    {
+        guard let plan = task.status.plan, changes.contains(where: { !$0.kind.isOwn }) else { return nil }
+        let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
+        let loss: String? = request.lossOfRollback(beyond: plan, under: context.cluster.policySetNow)
+        context.recentStops.settle(request, hasPassed: loss == nil)
+        return loss
+    }
+
+    /// The changes with their neighbors, and with the pods that other requests stop. The caller must settle the result.
+    private func reserveStops(of changes: [TargetChange], for task: AgentTask, at now: Timestamp) async throws
+        -> ChangeRequest
+    {
+        let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
+        var request: ChangeRequest = admission.request(of: task, for: changes)
+        for index in request.changes.indices {
+            request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
+        }
+        return context.recentStops.reserve(request, under: policies, at: now)
     }
 
     /// Nil unless a grant that began after the admission keeps the step from going on.

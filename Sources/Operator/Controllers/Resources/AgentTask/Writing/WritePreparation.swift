@@ -154,6 +154,10 @@ struct WritePreparation: Sendable {
         // An ordinary patch, because a server-side apply would remove the fields again as soon as the task no longer applies
         // them. The API server has stored these values before, so they need no dry run.
         var patch = JSONValue.object(earlier.patch(over: target.spec ?? [:], in: live.spec))
+        // The API server has added these settings with the other type, and rejects them beside this one.
+        for field in ["strategy", "updateStrategy"] where ["Recreate", "OnDelete"].contains(patch[field]?["type"]) {
+            patch[field]?["rollingUpdate"] = .null
+        }
         if let lasting = target.over {
             guard let size = ["replicas", "parallelism"].first(where: { patch[$0] != nil }) else {
                 return .impossible(

@@ -1,0 +1,32 @@
+import InterlockAPI
+import KubeCore
+
+/// Nobody approves the rollback of a task, so it must not lose what the same write of an agent could not.
+extension ChangeRequest {
+    /// What these changes of a rollback lose, beyond the admitted plan and the work that the task has started; nil if nothing.
+    package func lossOfRollback(beyond plan: PlanStatus, under policies: PolicySet) -> String? {
+        // The rollback takes these back too.
+        let budgets: Set<String> = Set(
+            plan.changes.filter { $0.kind.name == Neighbors.Query.budgets.kind.kind }.map(\.target))
+        for var change in changes {
+            if case .found(let stored)? = change.state.neighbors.answers[.budgets] {
+                change.state.neighbors.answers[.budgets] = .found(
+                    stored.filter { !budgets.contains(EffectSearch.name(of: $0)) })
+            }
+            let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
+            let shown: Set<String> = Set(planned.flatMap(\.effects).flatMap(\.degrees))
+            let decoded = DecodedChange(change)
+            let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
+                guard !found.isOwnWork, !shown.isSuperset(of: found.effect.degrees) else { return false }
+                return switch found.effect.type {
+                // The data of an object that the task has created goes with it.
+                case .dataLost: found.reachesOthers || change.operation != .delete
+                case .workLost: found.reachesOthers || !planned.contains { $0.grant != nil }
+                case .accessGained, .unknown: false
+                }
+            }
+            if let found { return "its rollback \(found.effect.text)" }
+        }
+        return nil
+    }
+}
