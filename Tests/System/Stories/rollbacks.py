@@ -377,14 +377,15 @@ class RollbackStory(GrantStory):
 
     def nested_rollback(self):
         """It removes the fields that the task added, and not the objects that contain them."""
-        server = self.named("Deployment", "server", size=2)
+        # With ready pods, the return to Recreate would be an outage, which a rollback does not cause.
+        server = self.named("Deployment", "server", size=0)
         server["spec"]["strategy"] = {"type": "Recreate"}
         server = self.person.create(server)
         term = {"matchExpressions": [{"key": "fleet", "operator": "Exists"}]}
         affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}}
         pod = {"nodeSelector": {"first-1": "False"}, "affinity": affinity, "terminationGracePeriodSeconds": 1}
         strategy = {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 1}}
-        self.change(2, template={"metadata": {"annotations": {"note": "new"}}, "spec": pod}, strategy=strategy)
+        self.change(0, template={"metadata": {"annotations": {"note": "new"}}, "spec": pod}, strategy=strategy)
         self.fail_check("")
         until("it has ended", lambda: self.status(self.task)["phase"] in ("RolledBack", "Failed"), every=1)
         spec = self.admin.get(server)["spec"]
