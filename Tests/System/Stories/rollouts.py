@@ -542,11 +542,9 @@ class RolloutStory(Team):
         """Pods whose template names no class get the cluster's default, which outranks a batch class."""
         self.prepare_priorities()
         self.ranked_server("db", 4, self.name)
-        self.admin.create(node(f"{self.name}-cpu", {"fleet": f"{self.name}-cpu"}))
-        self.ranked_server("cache", 0, self.name, nodeSelector={"fleet": f"{self.name}-cpu"})
         run("kubectl", "create", "priorityclass", f"{self.name}-default", "--value=2000", "--global-default")
         try:
-            first = self.workload("Job", "first", 1, 0, fleet=f"{self.name}-cpu")
+            first = self.workload("Job", "first", 1, 0, fleet=self.name)
             first["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"]["memory"] = "2048Gi"
             self.refused(lambda: self.agent.create(first), f"class {self.name}-default may find no room")
             urgent = self.ranked_server("chat", 2)
