@@ -14,10 +14,9 @@ extension ChangeRequest {
                     stored.filter { !budgets.contains(EffectSearch.name(of: $0)) })
             }
             let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
-            let shown: Set<String> = Set(planned.flatMap(\.effects).flatMap(\.degrees))
             let decoded = DecodedChange(change)
             let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
-                guard !found.isOwnWork, !shown.isSuperset(of: found.effect.degrees) else { return false }
+                guard !found.isOwnWork, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
                 return switch found.effect.type {
                 // The data of an object that the task has created goes with it.
                 case .dataLost: found.reachesOthers || change.operation != .delete

@@ -22,6 +22,10 @@ extension GateInput {
 
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus) -> String? {
+        // Helm writes the workloads of one budget in any order, so any of them can be the last.
+        let emptiesBudget: Bool = plan.changes.contains {
+            !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget)
+        }
         for decoded in changes {
             // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
             let shown: [PlannedEffect] = plan.changes.filter {
@@ -34,17 +38,8 @@ extension GateInput {
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
                 if found.isOwnWork, effect.isOutage != true || !keepsReplicas { return false }
-                // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
-                var known: Set<String> = Set(shown.filter { $0.text.hasPrefix(found.cause) }.flatMap(\.degrees))
-                // Helm writes the workloads of one budget in any order, so any of them can be the last.
-                if plan.changes.contains(where: { !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget) })
-                {
-                    known.insert(PlannedEffect.budgetOutage)
-                }
-                // The plans of earlier releases have only the text of an outage.
                 return effect.type != .accessGained && decoded.harms.contains(effect)
-                    && !known.isSuperset(of: effect.degrees)
-                    && !shown.contains { $0.text == effect.text && $0.dependents == effect.dependents }
+                    && !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }
