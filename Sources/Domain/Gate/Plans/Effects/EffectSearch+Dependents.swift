@@ -34,9 +34,7 @@ extension EffectSearch {
     }
 
     private mutating func deletedDependents() -> [Dependent] {
-        let field: String = "ttlSecondsAfterFinished"
-        let expires: Bool = change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
-        if change.through == nil, isDeletion ? !change.isOrphaning : expires {
+        if change.through == nil, isDeletion ? !change.isOrphaning : lowers("ttlSecondsAfterFinished") {
             return Dependent.all(of: change, among: possibleDependents(), kinds)
         }
         guard !isDeletion, kinds.mayRunPods(change.kind), let first = firstStoppedOrdinal, hasPodsWithDependents()
@@ -51,7 +49,7 @@ extension EffectSearch {
         guard ![.pod, .cronJob].contains(change.kind) else { return nil }
         let isShrunk: Bool = decoded.contentDifferences.contains(where: \.stopsOrShrinks) || change.lowersMinimum
         if (change.kind == .job
-            ? isShrunk || hasEarlierDeadline || self.isShrunk("parallelism") : change.replaceablePods != nil)
+            ? isShrunk || hasEarlierDeadline || lowers("parallelism") : change.replaceablePods != nil)
         {
             return 0
         }

@@ -52,7 +52,7 @@ extension EffectSearch {
 
     mutating func searchJob() {
         let isSuspended: Bool = change.after?["suspend"] == true && change.before?["suspend"] != true
-        guard isDeletion || isSuspended || hasEarlierDeadline || isShrunk("parallelism"), let status = status() else {
+        guard isDeletion || isSuspended || hasEarlierDeadline || lowers("parallelism"), let status = status() else {
             return
         }
         let isFinished: Bool = Optional(status).hasCondition("Complete") || Optional(status).hasCondition("Failed")
@@ -78,16 +78,11 @@ extension EffectSearch {
     }
 
     /// Kubernetes counts a deadline from the start, so it may have passed already.
-    var hasEarlierDeadline: Bool {
-        let field: String = "activeDeadlineSeconds"
-        return change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
-    }
+    var hasEarlierDeadline: Bool { lowers("activeDeadlineSeconds") }
 
-    func isShrunk(_ field: String) -> Bool {
-        guard let old = change.before?[field]?.integerValue, let new = change.after?[field]?.integerValue else {
-            return false
-        }
-        return new < old
+    /// For a number in the spec that sets no limit if it is missing.
+    func lowers(_ field: String) -> Bool {
+        change.after?[field]?.integerValue ?? .max < change.before?[field]?.integerValue ?? .max
     }
 
     /// The deletion of a CronJob takes all its Jobs with it, including those of people.
@@ -147,7 +142,7 @@ extension EffectSearch {
             return
         }
         searchLargerPods(among: live.pods)
-        guard live.ready > 0 else { return }
+        guard live.ready > 0 else { return searchLateScaleDown(of: live) }
         let earlier: Int = found.count
         let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
         var possible: [PodLoss] = losses(of: live, under: range)
@@ -161,6 +156,16 @@ extension EffectSearch {
         for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
+    }
+
+    /// A StatefulSet repairs its highest ordinals first, and those are the ones that its autoscaler removes a moment later.
+    private mutating func searchLateScaleDown(of live: LivePods) {
+        guard change.kind == .statefulSet, live.hasOutdated else { return }
+        let written: Int? = change.after?["replicas"].podCount
+        let (size, most): (Int?, Int?) =
+            change.through == nil ? (written, autoscaledRange()?.upperBound) : (live.replicas, written)
+        guard let size, let most, size > most else { return }
+        add(.workLost, "can lose its first ready pods, because it has more replicas than its autoscaler allows")
     }
 
     /// The size and the price of a change are those of its template, but a paused or partitioned rollout keeps adding earlier ones.
