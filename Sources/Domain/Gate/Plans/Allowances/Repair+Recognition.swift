@@ -25,27 +25,48 @@ extension EffectSearch {
         return ready.isEmpty && change.kind != .daemonSet && !Repair.move.fields(of: decoded).isEmpty ? .move : nil
     }
 
-    /// The status of a CronJob does not list the Jobs that were started by hand.
+    /// The status of a CronJob does not list the Jobs that were started by hand, and it does not own those of tasks.
     private mutating func hasUnfinishedJob(_ cronJob: JSONValue) -> Bool {
-        answer(to: .jobs)?.contains { !$0.isFinishedJob && $0.owners.contains { $0.uid == cronJob.objectUID } } ?? true
+        func programs(of object: JSONValue) -> [[JSONValue?]] {
+            PodView.template(in: object["spec"]).containerSpecs.map { [$0["image"], $0["command"], $0["args"]] }
+        }
+        return answer(to: .jobs)?.contains { job in
+            !job.isFinishedJob
+                && (job.owners.contains { $0.uid == cronJob.objectUID }
+                    || (job.owners.allSatisfy { $0.kind != TargetKind.cronJob.name }
+                        && programs(of: job) == programs(of: cronJob)))
+        } ?? true
     }
 
-    /// A suspended CronJob is often a template that only a person should start, and one that forbids overlaps means it.
+    /// A task cannot give its Job an owner, so a Job without one can be a run of any CronJob.
     private mutating func isRunOfCronJob() -> Bool {
+        guard change.kind == .job else { return false }
+        let owner: JSONValue? = change.direct?.otherFields.first {
+            $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/name")
+        }?.to
+        let cronJobs: [JSONValue] =
+            owner == nil
+            ? change.state.neighbors.objects(of: .cronJob)
+            : (answer(to: .cronJobs) ?? []).filter { $0[path: "metadata", "name"] == owner }
+        return cronJobs.contains { cronJob in
+            // A suspended CronJob is often a template that only a person should start, and one that forbids overlaps means it.
+            guard let spec = cronJob["spec"], spec["suspend"] != true, hasTemplate(of: spec) else { return false }
+            return spec["concurrencyPolicy"] ?? "Allow" == "Allow" || !hasUnfinishedJob(cronJob)
+        }
+    }
+
+    /// - Parameter spec: of a CronJob.
+    private func hasTemplate(of spec: JSONValue) -> Bool {
+        guard let template = spec["jobTemplate"] else { return false }
         let others: [FieldDifference] = change.direct?.otherFields ?? []
-        guard change.kind == .job,
-            let name = others.first(where: {
-                $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/name")
-            })?.to,
-            let cronJob = answer(to: .cronJobs)?.first(where: { $0[path: "metadata", "name"] == name }),
-            let spec = cronJob["spec"],
-            let template = spec["jobTemplate"], spec["suspend"] != true,
-            spec["concurrencyPolicy"] ?? "Allow" == "Allow" || !hasUnfinishedJob(cronJob)
-        else { return false }
-        let written: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        var written: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        let isOfTask: Bool = change.operation == .run && change.direct == nil
+        if isOfTask { written = written?.objectValue.map { .object(JobTemplate.prepared($0, on: nil)) } }
         let hasSameSpec: Bool = JSONDifference.between(before: written, after: change.after).allSatisfy {
+            // Where the author has left it out, a task and the API server fill in different values.
+            if isOfTask, $0.path.hasSuffix("/terminationMessagePolicy") { return true }
             // A policy can require an end that the template does not have.
-            $0.from == nil
+            return $0.from == nil
                 && ($0.path == "/activeDeadlineSeconds"
                     || Repair.jobDefaults[$0.path]?.contains($0.to ?? .null) == true)
         }

@@ -218,6 +218,8 @@ extension PolicySet {
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
         if let query = change.adoptionQuery, change.state.neighbors.answers[query] == nil { return [query] }
+        let mayBeRun: Bool = change.kind == .job && change.before == nil && allows(.repair, on: .job)
+        if mayBeRun, change.state.neighbors.answers[.cronJobs] == nil { return [.cronJobs] }
         return change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
     }
 }
