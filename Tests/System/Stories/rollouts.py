@@ -391,6 +391,38 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
 
+    def injected_pods(self):
+        """A webhook gives the pods a class and a large sidecar, which their template does not show."""
+        self.prepare_priorities()
+        sidecar = {"name": "proxy", "image": "example.com/proxy:1", "resources": {"requests": {"memory": "400Gi"}}}
+        added = {"priorityClassName": self.name, "priority": 1000, "containers/-": sidecar}
+        patch = [{"op": "add", "path": f"/spec/{field}", "value": value} for field, value in added.items()]
+        self.owned.append(self.world.inject(self.name, {"role": "chat"}, patch))
+        self.ranked_server("db", 0, memory="1200Gi")
+        probe = self.workload("Pod", "chat", gpus=0)
+        path = f"/api/v1/namespaces/{self.name}/pods?dryRun=All"
+        until("the webhook is called", lambda: self.admin.send("POST", path, probe)["spec"]["priority"] == 1000)
+        urgent = self.ranked_server("chat", 0)
+        patiently(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}))
+        until("the memory is taken", lambda: self.status(urgent).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.note = "no pod was preempted"
+
+    def indirect_pods(self):
+        """A new metric can wake an autoscaler, and a host port can be in use on a node that has room."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="1200Gi")
+        self.await_preemption(self.ranked_server("chat", 0, self.name, memory="600Gi"), {"replicas": 2})
+        scaler = self.admin.create(self.scaler_of("chat", 2))
+        metric = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 1}}
+        patch = {"spec": {"metrics": [{"type": "Resource", "resource": metric}]}}
+        self.refused(lambda: self.agent.patch(scaler, patch), "preempt up to 1")
+        edge = self.ranked("Deployment", "edge", 0, "1Gi")
+        edge["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"containerPort": 80, "hostPort": 80}]
+        self.admin.create(edge)
+        self.refused(lambda: self.agent.patch(edge, {"spec": {"replicas": 1}}), "preempt up to 1")
+        self.note = "no pod was preempted"
+
     def ranked(self, kind, name, size, memory):
         item = self.workload(kind, name, size, 0, fleet=self.name)
         pod = item["spec"].get("jobTemplate", item)["spec"]["template"]["spec"]
@@ -464,9 +496,10 @@ class RolloutStory(Team):
         """A task changes the item, and then its Job fails. Returns the task's last status."""
         name = item["metadata"]["name"]
         job = self.workload("Job", f"{name}-check", 1, 0)["spec"] | {"backoffLimit": 0, "activeDeadlineSeconds": 600}
+        target = {"apiVersion": item["apiVersion"], "kind": item["kind"], "name": name}
         check = {"apiVersion": "batch/v1", "kind": "Job", "name": f"{name}-check"}
         changes = [
-            {"name": "change", "target": {"apiVersion": "apps/v1", "kind": item["kind"], "name": name}, "spec": spec},
+            {"name": "change", "target": target} | (spec if "data" in spec else {"spec": spec}),
             {"name": "check", "operation": "Run", "target": check, "spec": job},
         ]
         task = self.request(name, changes=changes, onFailure="Rollback")
@@ -490,6 +523,46 @@ class RolloutStory(Team):
         status = self.fail_after(self.admin.create(broken), image(2), lambda: None)
         require("its rollback stops its 2 ready pods" in status["message"], status["message"])
         self.note = "the ready pods stayed"
+
+    def reloading_rollback(self):
+        """The approver has accepted the restart of one workload, and the rollback would restart another one too."""
+
+        def serve(name):
+            server = self.workload("Deployment", name, 1, 0)
+            server["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "app"
+            server["spec"]["strategy"] = {"type": "Recreate"}
+            self.admin.create(server)
+            until(f"{name} is ready", lambda: self.status(server).get("readyReplicas"))
+
+        settings = self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        serve("first")
+        status = self.fail_after(settings, {"data": {"a": "2"}}, lambda: serve("second"))
+        require(status["phase"] == "Failed" and "Deployment second" in status["message"], status["message"])
+        self.note = "the second workload was not restarted"
+
+    def run_template(self):
+        """A task may run the template of a CronJob as kubectl may, and neither beside a run that forbids it."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        job = nightly["spec"]["jobTemplate"]["spec"]
+        job["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "database"}}]
+        nightly["spec"]["schedule"], job["activeDeadlineSeconds"] = "0 3 29 2 *", 600
+        self.admin.create(nightly)
+
+        def decision(name, spec):
+            target = {"apiVersion": "batch/v1", "kind": "Job", "name": name}
+            changes = [{"name": "run", "operation": "Run", "target": target, "spec": spec}]
+            reasons = {"agent": "bot", "objective": "Run the export", "justification": "The last run has failed"}
+            task = make("AgentTask", name, self.name, spec=reasons | {"changes": changes})
+            patiently(lambda: self.agent.create(task))
+            until(f"{name} has a verdict", lambda: self.status(task).get("verdict"))
+            return self.status(task)["verdict"]
+
+        for name, spec in ("other", job | {"completions": 2}), ("first", job):
+            verdict = decision(name, spec)
+            require((verdict["decision"] == "Allow") == (name == "first"), f"{name}: {verdict}")
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        require(decision("second", job)["decision"] == "RequireApproval", "two runs overlap")
+        self.note = "one run has needed no person"
 
     def restored_strategy(self):
         """The API server adds settings to a rolling update, which must go with it."""

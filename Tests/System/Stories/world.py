@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import secrets
+import ssl
 import subprocess
 import threading
 import time
@@ -148,6 +149,34 @@ class World:
         server = ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         return f"http://127.0.0.1:{server.server_port}"
+
+    def inject(self, namespace, labels, patch):
+        """Registers a mutating webhook that applies a JSON patch to new pods, and returns its configuration."""
+
+        class Injector(BaseHTTPRequestHandler):
+            def do_POST(self):
+                review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+                answer = {"uid": review.pop("request")["uid"], "allowed": True, "patchType": "JSONPatch"}
+                answer["patch"] = base64.b64encode(json.dumps(patch).encode()).decode()
+                self.send_response_only(200)
+                self.end_headers()
+                self.wfile.write(json.dumps(review | {"response": answer}).encode())
+
+        server, context = ThreadingHTTPServer(("127.0.0.1", 0), Injector), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(self.folder / "pki/tls.crt", self.folder / "pki/tls.key")
+        server.socket = context.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        webhook = {
+            "name": "injector.example.com",
+            "admissionReviewVersions": ["v1"],
+            "sideEffects": "None",
+            "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}],
+            "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": namespace}},
+            "objectSelector": {"matchLabels": labels},
+        }
+        configuration = make("MutatingWebhookConfiguration", namespace, webhooks=[webhook])
+        self.register(configuration, server.server_port, ["/"])
+        return configuration
 
     def stop(self):
         for process in self.processes.values():

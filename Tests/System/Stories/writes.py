@@ -282,7 +282,10 @@ class WriteStory(Team):
         self.world.kubelets.finish(self.admin.get(driver))
         until("it has finished", lambda: self.status(driver)["phase"] == "Succeeded")
         self.refused(lambda: self.agent.delete(driver), "Pod worker, which it owns")
-        self.note = "the worker stayed"
+        job = self.person.create(self.workload("Job", "export", 1, 0))
+        self.create_dependent(self.claim("results"), job)
+        self.refused(lambda: self.agent.patch(job, {"spec": {"ttlSecondsAfterFinished": 0}}), "the volume results")
+        self.note = "the worker and the volume stayed"
 
     def owner_chain(self):
         """The garbage collector follows owner references through objects that run nothing."""

@@ -72,16 +72,19 @@ package struct NodeLoads: Sendable {
     /// Both are indexed by the name of the node.
     var offers: [String: Offer] = [:]
     var occupants: [String: [ObjectKey: Occupant]] = [:]
+    /// The node of each pod, by the namespace, the workload and the name of the pod. A bare pod is its own workload.
+    fileprivate var members: [String: [WorkloadID: [String: String]]] = [:]
     package var classes: PriorityClasses = PriorityClasses()
     var arrivals: [Arrival] = []
     /// Counts the changes of `arrivals`, after which an earlier verdict cannot be reused.
     var admissions: Int = 0
 
     func pods(of workload: WorkloadID?, in namespace: String) -> [ObjectKey: Occupant] {
+        guard let workload else { return [:] }
         var found: [ObjectKey: Occupant] = [:]
-        for (key, pod) in occupants.values.joined()
-        where key.namespace == namespace && (pod.workload ?? WorkloadID(.pod, key.name)) == workload {
-            found[key] = pod
+        for (name, node) in members[namespace]?[workload] ?? [:] {
+            let key = ObjectKey(namespace: namespace, name: name)
+            found[key] = occupants[node]?[key]
         }
         return found
     }
@@ -114,11 +117,21 @@ package struct NodeLoadIndex: Sendable {
     /// - Parameter pod: nil if it takes no room.
     package mutating func set(_ pod: NodeLoads.Occupant?, for key: ObjectKey) {
         if let node = nodesOfPods[key] {
-            loads.occupants[node]?[key] = nil
+            if let old = loads.occupants[node]?.removeValue(forKey: key) { set(node: nil, of: old, key) }
             if loads.occupants[node]?.isEmpty == true { loads.occupants[node] = nil }
         }
         nodesOfPods[key] = pod?.node
-        if let pod { loads.occupants[pod.node, default: [:]][key] = pod }
+        guard let pod else { return }
+        loads.occupants[pod.node, default: [:]][key] = pod
+        set(node: pod.node, of: pod, key)
+    }
+
+    private mutating func set(node: String?, of pod: NodeLoads.Occupant, _ key: ObjectKey) {
+        let workload: WorkloadID = pod.workload ?? WorkloadID(.pod, key.name)
+        loads.members[key.namespace, default: [:]][workload, default: [:]][key.name] = node
+        guard loads.members[key.namespace]?[workload]?.isEmpty == true else { return }
+        loads.members[key.namespace]?[workload] = nil
+        if loads.members[key.namespace]?.isEmpty == true { loads.members[key.namespace] = nil }
     }
 }
 

@@ -85,7 +85,10 @@ final class WorkloadChange: Sendable {
             Self.mayGrow(from: old, to: new, changes)
             || Self.takesMoreGPUNodes(from: old, to: new, in: request.namespace, pools, context.prices)
         self.mayGrow = mayGrow
-        if new?.podSets.contains(where: { context.priority(of: $0).outranksWork }) == true {
+        let id = WorkloadID(change.kind, change.target)
+        if new?.podSets.contains(where: { context.priority(of: $0, of: id, in: request.namespace).outranksWork })
+            == true
+        {
             let whole = Self.shapes(of: changes, context.policies.workloadKinds, withAllRequests: true)
             rankedPods = whole.after?.rankedPods(beyond: whole.before, through: change, of: request, in: context) ?? []
         } else {
@@ -153,7 +156,6 @@ final class WorkloadChange: Sendable {
             startsPods && present?.hasPods == true ? context.commitments.existing[request.namespace]?.workloads : nil
         surplusPods = neighbors?.surplusPods(
             of: WorkloadID(change.kind, change.target), growingFrom: most.before.pods, to: most.after.pods)
-        let id = WorkloadID(change.kind, change.target)
         let isRolling: Bool = change.widenedRollout != nil || change.podsAddedBelowPartition > 0
         largestPodGPUs =
             isRolling && present?.hasPods == true ? context.podGPUs(of: id, in: request.namespace, pools).max() ?? 0 : 0

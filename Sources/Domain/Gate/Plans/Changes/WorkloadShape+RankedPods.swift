@@ -10,9 +10,9 @@ extension RankedPods {
     ///   - spec: of the workload.
     fileprivate init?(
         _ set: PodSet, labels: [String: String], of workload: WorkloadID?, spec: JSONValue?, selecting: NodeSelection?,
-        in context: GateContext
+        in namespace: String, _ context: GateContext
     ) {
-        priority = context.priority(of: set)
+        priority = context.priority(of: set, of: workload, in: namespace)
         guard priority.outranksWork, let needed = set.demand else { return nil }
         (self.workload, demand, selection) = (workload, needed, selecting ?? set.placement.selection)
         self.labels = labels
@@ -43,7 +43,7 @@ extension WorkloadShape {
             let ranked = RankedPods(
                 set, labels: change.kind == .pod ? change.labels : template.labels,
                 of: WorkloadID(change.kind, change.target), spec: change.after,
-                selecting: isDaemon ? NodeSelection(pod: template.spec) : nil, in: context)
+                selecting: isDaemon ? NodeSelection(pod: template.spec) : nil, in: request.namespace, context)
             guard var pods = ranked else { return nil }
             var added: Int = count(of: set, .most)
             if let old, let earlier = old.podSets.dropFirst(index).first, change.keepsRoom(of: earlier, for: set) {
@@ -118,7 +118,7 @@ extension TargetChange {
             PodSet(count: 1, pod: spec.map { PodView.template(in: $0).spec } ?? own, withAllRequests: true),
             labels: labels,
             of: workload, spec: spec, selecting: workload.kind == .daemonSet ? NodeSelection(pod: own) : nil,
-            in: context)
+            in: namespace, context)
         guard var pods = ranked else { return nil }
         let loads: NodeLoads = context.commitments.nodeLoads
         let bound: [ObjectKey: NodeLoads.Occupant] = loads.pods(of: workload, in: namespace)
@@ -146,7 +146,13 @@ extension NodeLoads.Offer {
 extension GateContext {
     var knowsPriorityClasses: Bool { !commitments.existing.unread.contains { $0.role == .priorityClasses } }
 
-    func priority(of set: PodSet) -> PodPriority {
-        commitments.nodeLoads.classes.priority(ofClass: set.priorityClass, areKnown: knowsPriorityClasses)
+    func priority(of set: PodSet, of workload: WorkloadID?, in namespace: String) -> PodPriority {
+        let loads: NodeLoads = commitments.nodeLoads
+        let own: PodPriority = loads.classes.priority(ofClass: set.priorityClass, areKnown: knowsPriorityClasses)
+        // An admission webhook can give a class to pods whose template has none. Only the running pods show that.
+        guard set.priorityClass == nil,
+            let seen = loads.pods(of: workload, in: namespace).values.map(\.priority).max(), seen > own.value
+        else { return own }
+        return loads.classes.priority(withValue: seen)
     }
 }

@@ -23,6 +23,10 @@ struct Placement {
         var (places, victims): (Int, Int) = (0, 0)
         // For each other set, the most places that one of its pods can take away.
         var taken: [Int: Int] = [:]
+        // With so many places, the other nodes need no visit, wherever the other sets go.
+        let enough: Int = starting.indices.reduce(0) {
+            $0 + starting[$1].count * ($1 == index ? 1 : pods.demand.places(takenBy: starting[$1].demand))
+        }
         for (name, offer) in loads.offers where offer.suits(pods, named: name) {
             let room = NodeRoom(offer, Array((loads.occupants[name] ?? [:]).values), for: pods)
             var left: Int = room.places
@@ -32,6 +36,7 @@ struct Placement {
                 left -= each * rival.count
             }
             places += room.places
+            if places >= enough, !pods.demand.isConfined { return 0 }
             if left < pods.count { victims += room.victims }
         }
         // Interlock cannot tell which nodes are left to confined pods, so each of them must do.

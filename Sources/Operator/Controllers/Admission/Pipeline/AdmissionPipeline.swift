@@ -128,12 +128,17 @@ struct AdmissionPipeline: Sendable {
         let result: GateResult? = judgment.result
         let (status, entry) = try record(result)
         var passed = Passed(status: status, result: result)
-        let arrivals: [NodeLoads.Arrival] = judgment.input.arrivals
-        context.cluster.workloads.updateNodeLoads { $0.expect(arrivals, at: now) }
+        func admitted() -> AdmissionLock.Decision<Decided<Stored>> {
+            // The admission of a request for direct writes starts no pod. Each write comes through here again, if ever.
+            let awaitsWrites: Bool = request.subject == .task && plan?.task?.spec.writes.isEmpty == false
+            let arrivals: [NodeLoads.Arrival] = awaitsWrites ? [] : judgment.input.arrivals
+            context.cluster.workloads.updateNodeLoads { $0.expect(arrivals, at: now) }
+            return .admit(.success(passed), entry)
+        }
         if plan == nil, request.subject == .write {
             passed.receipt = try await ledgers.recordLeases(of: judgment.input, names: request.createdNames)
         }
-        guard let plan, let assessment = result?.assessment else { return .admit(.success(passed), entry) }
+        guard let plan, let assessment = result?.assessment else { return admitted() }
         let isApproved = assessment.verdict.decision == .requireApproval
         if workloads == nil {
             try await ledgers.createWorkloadLedger(ifNeededBy: judgment.input, isApproved: isApproved)
@@ -146,7 +151,7 @@ struct AdmissionPipeline: Sendable {
             (passed.hold, passed.receipt) = try ledgers.count(
                 judgment.input, isApproved: isApproved, jobs: plan.jobs, in: workloads)
         }
-        return .admit(.success(passed), entry)
+        return admitted()
     }
 
     /// Throws if another task for one of the targets was admitted after the plan was made.
