@@ -29,14 +29,4 @@ struct FoundEffect: Sendable, Hashable {
     var users: [String] = []
     /// Whether it stops workloads that are no part of the target, which not even a grant allows.
     var reachesOthers: Bool = false
-
-    /// Whether it goes no further than the effects that a plan shows for the same target.
-    ///
-    /// - Parameter accepted: degrees of loss that other changes of the plan show.
-    func isCovered(by shown: [PlannedEffect], or accepted: Set<String> = []) -> Bool {
-        // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
-        accepted.union(shown.filter { $0.text.hasPrefix(cause) }.flatMap(\.degrees)).isSuperset(of: effect.degrees)
-            // The plans of earlier releases have only the text of an outage.
-            || shown.contains { $0.text == effect.text && $0.dependents == effect.dependents }
-    }
 }

@@ -111,3 +111,15 @@ extension PlannedEffect {
 
     var emptiesBudget: Bool { text.contains(" " + Self.shortage(0)) }
 }
+
+extension FoundEffect {
+    /// Whether it goes no further than the effects that a plan shows for the same target.
+    ///
+    /// - Parameter accepted: degrees of loss that other changes of the plan show.
+    func isCovered(by shown: [PlannedEffect], or accepted: Set<String> = []) -> Bool {
+        // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
+        accepted.union(shown.filter { $0.text.hasPrefix(cause) }.flatMap(\.degrees)).isSuperset(of: effect.degrees)
+            // The plans of earlier releases have only the text of an outage.
+            || shown.contains { $0.text == effect.text && $0.dependents == effect.dependents }
+    }
+}
