@@ -383,6 +383,26 @@ class WriteStory(Team):
             until("the request is outdated", lambda: "outdated" in self.status(task)["message"], seconds=80)
         self.note = "the request has ended"
 
+    def repeated_revert(self):
+        """Once a person has made the same change, it is no longer the agent's to take back."""
+        item = self.person.create(self.workload("Deployment", "web", 0, 0))
+        settings = self.person.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+
+        def scale(client, size):
+            patiently(lambda: client.patch(item, {"spec": {"replicas": size}}))
+            until(f"{size} pods are ready", lambda: self.status(item).get("readyReplicas", 0) == size)
+
+        for reverter in self.agent, self.person:
+            for client, size in (self.agent, 2), (reverter, 0), (self.person, 2):
+                scale(client, size)
+            task = self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 0}}), "stops its 2 ready pods")
+            self.admin.delete(make("AgentTask", task, self.name))
+            scale(self.person, 0)
+        for client, value in (self.agent, "2"), (self.agent, None), (self.person, "2"):
+            patiently(lambda client=client, value=value: client.patch(settings, {"data": {"b": value}}))
+        self.refused(lambda: self.agent.patch(settings, {"data": {"b": None}}), "interlock wait")
+        self.note = "the person's changes stayed"
+
     def single_runs(self):
         """`kubectl run -i` needs no person, and an approver reads only what the agent wrote."""
         probe, mounted = self.workload("Pod", "probe", gpus=0), self.workload("Pod", "mounted", gpus=0)

@@ -85,7 +85,9 @@ extension History.Step {
         case .size, .minimumSize: true
         case .cost: earlier.subject == .cost && hasRequester(of: earlier)
         case .total: false
-        case .operation: name != nil && hasTarget(of: earlier)
+        case .operation:
+            (name != nil && hasTarget(of: earlier))
+                || (isUndoing && earlier.name?.hasPrefix((name ?? "").dropLast(Self.undoingSuffix.count)) == true)
         }
     }
 
@@ -121,4 +123,9 @@ extension RequestingAgent {
 extension History.Step {
     /// Whether it only remembers what `Revert` may undo.
     var isOwnChange: Bool { subject == .operation(.revert) && name != nil }
+
+    /// Follows the name of an own change, in the step that has set it back.
+    static let undoingSuffix: String = " undone"
+
+    var isUndoing: Bool { isOwnChange && name?.hasSuffix(Self.undoingSuffix) == true }
 }

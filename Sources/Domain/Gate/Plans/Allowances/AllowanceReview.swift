@@ -59,6 +59,7 @@ struct AllowanceReview: Sendable {
         let bounds = AllowanceBounds(change: decoded, request: request, estimate: estimate, context: context)
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         let reverting: [Offer] = offers.listing(.revert)
+        if !reverting.isEmpty, decoded.hasChanges, let undoing = own.undoing { records.append(undoing) }
         if !reverting.isEmpty, decoded.hasChanges, !isRenewal, own.isReversal,
             !own.outlivesEnd(isTotalLimited: offers.contains { $0.entry.allowance.upTo?.dailyTotal != nil }),
             reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })

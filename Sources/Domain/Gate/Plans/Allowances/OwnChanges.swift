@@ -15,13 +15,24 @@ struct OwnChanges {
     /// Whether the change stops an object that the requester created, or sets back exactly the fields of one of its changes.
     var isReversal: Bool {
         guard change.targetUID != nil, change.through == nil, change.direct?.verb != .connect else { return false }
-        let own: [History.Step] = steps(of: .revert)
-        guard change.operation == .delete || decoded.differences.allSatisfy(\.stopsOrShrinks) else {
-            return own.contains { $0.name?.hasPrefix(key(of: decoded.differences)) == true }
-        }
+        guard change.operation == .delete || decoded.differences.allSatisfy(\.stopsOrShrinks) else { return setsBack }
         // With unusual options, a deletion leaves pods behind or does not wait for them.
         if change.operation == .delete, change.direct?.otherFields.isEmpty == false { return false }
-        return isCreation || own.contains { $0.name?.hasPrefix(key(of: decoded.differences)) == true }
+        return isCreation || setsBack
+    }
+
+    /// Each change can be set back once. If the fields get the same values again, somebody else wants them so.
+    private var setsBack: Bool {
+        let name: String = key(of: decoded.differences, from: change.state.generation)
+        let own: [History.Step] = steps(of: .revert).filter { $0.name?.hasPrefix(name) == true }
+        let undone: Timestamp? = own.filter(\.isUndoing).compactMap(\.at).max()
+        return own.contains { step in !step.isUndoing && undone.map { $0 < step.at ?? $0 } != false }
+    }
+
+    /// Notes that the change sets back an earlier one; nil if it does not.
+    var undoing: History.Step? {
+        guard change.targetUID != nil, change.through == nil, setsBack else { return nil }
+        return step(key(of: decoded.differences, from: change.state.generation) + History.Step.undoingSuffix)
     }
 
     /// Whether it takes back the requester's restart, or several of its changes at once with nobody else's between them.
@@ -111,7 +122,9 @@ struct OwnChanges {
         let inverse: String =
             change.state.restoresRevision
             ? "changed back"
-            : key(of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) })
+            : key(
+                of: decoded.differences.map { FieldDifference(path: $0.path, from: $0.to, to: $0.from) },
+                from: change.state.generation.map { $0 + 1 })
         guard mayMeetBreaker else { return step(inverse) }
         // Otherwise the agent could go back to what has opened its circuit breaker.
         return isReturn ? nil : step("\(inverse) \(state(change.before)) \(state(change.after))")
@@ -120,8 +133,13 @@ struct OwnChanges {
     private var plannedName: String { String("planned \(change.kind.rawValue)/\(change.target)".prefix(400)) }
 
     /// With the UID, so that the digest does not confirm a guess at a hidden value.
-    private func key(of differences: [FieldDifference]) -> String {
-        let content: JSONValue = [.string(change.targetUID ?? ""), differences.sorted { $0.path < $1.path }.json]
+    ///
+    /// - Parameter generation: of the target before these differences. After any other write, the pods may be somebody
+    ///   else's, so it counts if they stop all pods.
+    private func key(of differences: [FieldDifference], from generation: Int64?) -> String {
+        let stopsAll: Bool = differences.contains { $0.path == "/spec/replicas" && $0.to == 0 }
+        let target: String = (change.targetUID ?? "") + (stopsAll ? generation.map { " \($0)" } ?? "" : "")
+        let content: JSONValue = [.string(target), differences.sorted { $0.path < $1.path }.json]
         return "changed \(ContentDigest.sha256(content).suffix(32))"
     }
 
