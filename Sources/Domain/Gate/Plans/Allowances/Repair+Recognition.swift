@@ -18,7 +18,7 @@ extension EffectSearch {
         if live.replicas > 0, !ready.contains(""),
             revisions().isLastReady(
                 change.after?["template"], insteadOf: change.before?["template"], ready: ready,
-                completed: change.state.status?["currentRevision"]?.stringValue)
+                status: change.state.status)
         {
             return .revision
         }

@@ -83,20 +83,35 @@ package struct WorkloadRevisions: Sendable {
 
     /// Whether a template is the last one that was ready, while the present one is not.
     ///
-    /// Kubernetes keeps no history of readiness. If no pod and no status shows it, the last different template counts.
+    /// Kubernetes keeps no history of readiness. Without ready pods, the last different template counts, and so does the last
+    /// one from before the outage, because attempts to repair it add revisions.
     ///
     /// - Parameters:
     ///   - ready: the revisions of the ready pods.
-    ///   - completed: the last revision that a StatefulSet has rolled out in full.
-    func isLastReady(_ template: JSONValue?, insteadOf present: JSONValue?, ready: Set<String>, completed: String?)
+    ///   - status: of the workload.
+    func isLastReady(_ template: JSONValue?, insteadOf present: JSONValue?, ready: Set<String>, status: JSONValue?)
         -> Bool
     {
         let others: [Revision] = all.filter { !Self.areAlike($0.template, present) }
         guard ready.isSubset(of: others.map(\.name)) else { return false }
-        let last: Revision? =
-            others.last { ready.contains($0.name) } ?? others.last { $0.name == completed }
-            ?? (previous == nil ? nil : others.last)
-        return last.map { Self.areAlike($0.template, template) } ?? false
+        // The last revision that a StatefulSet has rolled out in full.
+        let completed: String? = status?["currentRevision"]?.stringValue
+        let known: Revision? = others.last { ready.contains($0.name) } ?? others.last { $0.name == completed }
+        let candidates: [Revision?] =
+            known.map { [$0] } ?? [previous == nil ? nil : others.last, lastBeforeOutage(in: status)]
+        return candidates.contains { $0.map { Self.areAlike($0.template, template) } == true }
+    }
+
+    /// Nil unless the status of a Deployment says since when it is unavailable.
+    private func lastBeforeOutage(in status: JSONValue?) -> Revision? {
+        let outage: JSONValue? = status?["conditions"]?.arrayValue?.first {
+            $0["type"] == "Available" && $0["status"] == "False"
+        }
+        guard let since = outage?["lastTransitionTime"]?.stringValue.flatMap(Timestamp.init(parsing:)) else {
+            return nil
+        }
+        // A rolling update creates its revision a moment before it stops a pod.
+        return all.last { Timestamp(parsing: $0.created).map { since - $0 > .seconds(1) } == true }
     }
 
     /// The time of a restart does not count: plans have a placeholder for it.
