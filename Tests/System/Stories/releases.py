@@ -621,6 +621,20 @@ class ChartStory(ReleaseStory):
         text = self.helm("install", "other", self.chart, "--server-side=false")
         require("one object at a time" in text and "try again" not in text.lower(), f"helm install: {text}")
 
+    def immutable_field(self):
+        """The API server rejects one object, and the approval still covers the return of the others."""
+        store = self.workload("StatefulSet", "db", 1, 0)
+        secret = make("Secret", "db", self.name, stringData={"password": "1"})
+        self.save(store, secret, self.hook)
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+        store["spec"]["serviceName"], secret["stringData"]["password"] = "other", "2"
+        self.save(store, secret, self.hook)
+        command = "upgrade", "web", self.chart, "--atomic"
+        text = self.helm(*command)
+        require("rejects a dry run of StatefulSet db" in text, f"helm upgrade: {text}")
+        self.expect("has been rolled back", *command)
+        require(self.admin.get(secret)["data"] == {"password": "MQ=="}, "the Secret has kept its new value")
+
     def beside_duplicates(self):
         """The patch leaves a variable alone that is set twice, and moves its second value to the first."""
         container = self.web["spec"]["template"]["spec"]["containers"][0]

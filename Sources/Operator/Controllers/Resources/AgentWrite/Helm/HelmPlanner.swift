@@ -17,6 +17,8 @@ struct HelmPlanner: Sendable {
 
     let command: HelmRelease.Command
     let restoredRevision: Int?
+    /// The objects that `writes` has left out.
+    private(set) var rejected: [ChangeTarget] = []
     private let client: ReadingClient
     /// For the dry runs.
     private let account: ConfinedAccount
@@ -56,9 +58,25 @@ struct HelmPlanner: Sendable {
     }
 
     /// Those that change something.
-    func writes() async throws -> [ObjectWrite] {
-        let writes: [ObjectWrite] = try await steps.mapConcurrently(write(for:)).compactMap(\.self).filter {
-            !$0.isEmpty && !$0.isDeletionUnderWay
+    ///
+    /// An object that the API server rejects is left out, because a hook can still clear its way. The others keep their plan:
+    /// such a command usually fails, and then needs the rollback that its approval covers.
+    mutating func writes() async throws -> [ObjectWrite] {
+        let results: [Result<ObjectWrite?, Status>] = try await steps.mapConcurrently { [self] step in
+            do { return .success(try await write(for: step)) } catch let status as Status
+                where status.rejectsContent && !status.isMissingRight
+            {
+                return .failure(status)
+            }
+        }
+        var writes: [ObjectWrite] = []
+        for (step, result) in zip(steps, results) {
+            switch result {
+            case .success(let write?) where !write.isEmpty && !write.isDeletionUnderWay: writes.append(write)
+            case .success: break
+            // The message can quote values of the stored object, which the agent may not read.
+            case .failure: rejected.append(ChangeTarget(ofManifest: step.manifest))
+            }
         }
         guard writes.count <= HelmStep.maximumChanged else { throw HelmGap.tooManyObjects }
         return writes

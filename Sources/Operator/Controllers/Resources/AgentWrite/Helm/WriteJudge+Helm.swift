@@ -3,6 +3,7 @@ import Gate
 import InterlockAPI
 import JSON
 import KubeCore
+import Planning
 import Providers
 
 /// Helm writes its release record before any object, and the record contains the manifest. Judging it as the whole plan
@@ -34,7 +35,16 @@ extension WriteJudge {
         context.recentRequests.forgetStop(of: write.review.user, in: write.namespace)
         do {
             let (whole, planner) = try await plan(command, of: write)
-            if let refusal = try await refusal(of: whole, by: planner, sentWith: write) { return refusal }
+            if let first = planner.rejected.first {
+                let more: String = planner.rejected.count > 1 ? " and \(planner.rejected.count - 1) more" : ""
+                verdict.advice = [
+                    "Interlock judges a part of this release one object at a time: the API server rejects a dry run of \(first.title)\(more), so the command will probably fail."
+                ]
+            }
+            if var refusal = try await refusal(of: whole, by: planner, sentWith: write) {
+                refusal.advice += verdict.advice
+                return refusal
+            }
         } catch let gap as HelmGap {
             verdict.advice = ["Interlock judges this release one object at a time: \(gap.message)"]
         }
@@ -72,9 +82,10 @@ extension WriteJudge {
         return try await planning(record) {
             let release = try HelmRelease(secret: record.review.oldObject ?? record.review.object ?? [:])
             noteRollback(release.restoredRevision)
-            let planner = try await HelmPlanner(command, of: release, in: record.namespace, context)
+            var planner = try await HelmPlanner(command, of: release, in: record.namespace, context)
             let title: String = command.objective(for: record.release.name)
-            return (try await request(for: try await planner.writes(), titled: title, sentWith: record), planner)
+            let writes: [ObjectWrite] = try await planner.writes()
+            return (try await request(for: writes, titled: title, sentWith: record), planner)
         }
     }
 
@@ -93,10 +104,6 @@ extension WriteJudge {
                 do { return try await work() } catch let status as Status where status.isMissingRight {
                     throw HelmGap(
                         "the controller lacks a permission; apply the output of interlock agent onboard --helm again")
-                } catch let status as Status where status.rejectsContent {
-                    // The message can quote values of the stored object, which the agent may not read.
-                    let title: String? = status.details.flatMap { $0.name.isEmpty ? nil : "\($0.kind) \($0.name)" }
-                    throw HelmGap("the API server rejects a dry run of \(title ?? "one of its objects")")
                 } catch let duplicate as ClientSideMerge.DuplicateKey {
                     throw HelmGap(
                         "a client-side patch cannot add or change one of several elements of \(duplicate.list) with the same key"
