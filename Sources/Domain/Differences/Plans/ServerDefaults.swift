@@ -81,7 +81,7 @@ struct ServerDefaults {
         "Service": [
             "/spec": [
                 "internalTrafficPolicy": "Cluster", "ipFamilyPolicy": "SingleStack", "sessionAffinity": "None",
-                "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"],
+                "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"], "allocateLoadBalancerNodePorts": true,
             ], "/spec/ports": ["protocol": "TCP"],
         ],
         "PersistentVolumeClaim": [

@@ -145,6 +145,9 @@ enum UnderstoodFields {
         .service: [
             service, HarmlessField("type", is: "ClusterIP"),
             HarmlessField("ipFamilies/* ipFamilyPolicy internalTrafficPolicy"),
+            // The API server adds these to the other types, which are the reason to ask.
+            HarmlessField("externalTrafficPolicy", is: "Cluster"),
+            HarmlessField("allocateLoadBalancerNodePorts", is: true),
         ],
         .configMap: [HarmlessField("**")],
         .horizontalPodAutoscaler: [autoscaling, HarmlessField("minReplicas maxReplicas scaleTargetRef/*")],
