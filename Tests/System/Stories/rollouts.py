@@ -2,11 +2,14 @@
 
 import functools
 import json
+import time
 from concurrent.futures import ThreadPoolExecutor
 
-from api import Failure, make, require, run, until
+from api import Failure, make, require, run, seconds, until
 from machines import node
 from team import Team, patiently
+
+RECREATE = {"type": "Recreate", "rollingUpdate": None}
 
 
 def image(tag):
@@ -390,6 +393,50 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.patch(make("Deployment", "search", self.name), {"spec": {"replicas": 2}}))
         self.refused(lambda: self.agent.patch(urgent, {"spec": {"replicas": 2}}), "preempt up to 1 running pod")
         self.note = "no pod was preempted"
+
+    def spread_move(self):
+        """One full node holds no move while the others have room, also beside the same pods of another namespace."""
+        self.prepare_priorities()
+        self.ranked_server("db", 0, memory="2040Gi")
+        for suffix in "ab":
+            self.admin.create(node(f"{self.name}-{suffix}", {"fleet": self.name}))
+        item, own = self.ranked("Deployment", "api", 2, "100Gi"), {"labelSelector": {"matchLabels": {"role": "api"}}}
+        pod = item["spec"]["template"]["spec"]
+        rule = {"requiredDuringSchedulingIgnoredDuringExecution": [own | {"topologyKey": "kubernetes.io/hostname"}]}
+        zones = own | {"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
+        pod.update(affinity={"podAntiAffinity": rule}, topologySpreadConstraints=[zones], priorityClassName=None)
+        staging = self.create(make("Namespace", f"{self.name}-staging"))["metadata"]["name"]
+        other = self.admin.create(make("Deployment", "api", staging, spec=item["spec"]))
+        until("staging is ready", lambda: self.status(other).get("readyReplicas") == 2)
+        pod.update(nodeSelector={"fleet": "retired"}, priorityClassName=self.name)
+        self.admin.create(item)
+        until("its pods wait", lambda: self.observer.existing(self.name, "api") == 2)
+        move = {"template": {"spec": {"nodeSelector": {"fleet": self.name}}}, "strategy": RECREATE}
+        patiently(lambda: self.agent.patch(item, {"spec": move}))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
+        self.note = "the move has needed no person"
+
+    def attempted_repair(self):
+        """A failed attempt to repair an outage does not hide the last revision that was ready."""
+        item = self.workload("Deployment", "chat", 1, 0)
+        item["spec"]["strategy"], container = RECREATE, item["spec"]["template"]["spec"]["containers"][0]
+        container["envFrom"] = [{"secretRef": {"name": "database"}}]
+        created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
+        until("it has served", lambda: self.observer.running(self.name, "chat") and time.time() > created + 5)
+
+        def write(client, **fields):
+            patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
+            generation = patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
+            until("it is seen", lambda: self.status(item).get("observedGeneration") == generation)
+            until("its pod exists", lambda: self.status(item).get("updatedReplicas"))
+
+        broken = {"image": "example.com/model:2-bad", "envFrom": None}
+        write(self.admin, **broken)
+        write(self.agent, **broken, env=[{"name": "LOG", "value": "debug"}])
+        write(self.agent)
+        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        self.note = "the return has needed no person"
 
     def injected_pods(self):
         """A webhook gives the pods a class and a large sidecar, which their template does not show."""

@@ -33,7 +33,7 @@ package struct NodeLoads: Sendable {
         let isTerminating: Bool
         /// As `key=value,…`, which takes a fraction of the memory of a dictionary.
         private let packedLabels: String
-        /// The selectors of its required anti-affinity.
+        /// The terms of its required anti-affinity.
         private let avoided: [JSONValue]
 
         var resources: [String: Int] { template.set.demand?.resources ?? [:] }
@@ -43,26 +43,27 @@ package struct NodeLoads: Sendable {
             workload = owner?.withoutReplicaSet
             priority = pod.integer(at: "spec", "priority") ?? 0
             isTerminating = pod.string(at: "metadata", "deletionTimestamp") != nil
-            avoided = PodDemand.selectors(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
+            avoided = PodDemand.terms(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
             packedLabels = (pod["metadata"]?["labels"]?.value).texts.map { "\($0)=\($1)" }.joined(separator: ",")
         }
 
         /// Whether the anti-affinity of either forbids that they share a node.
-        func repels(_ pods: RankedPods) -> Bool {
-            if avoided.contains(where: { Optional($0).selects(pods.labels) }) { return true }
+        ///
+        /// - Parameter namespace: of this pod.
+        func repels(_ pods: RankedPods, from namespace: String) -> Bool {
+            if PodDemand.terms(avoided, in: namespace, select: pods.labels, in: pods.namespace) { return true }
             guard !pods.demand.avoided.isEmpty else { return false }
             var labels: [String: String] = [:]
             for pair in packedLabels.split(separator: ",") {
                 labels[String(pair.prefix { $0 != "=" })] = String(pair.drop { $0 != "=" }.dropFirst())
             }
-            return pods.demand.avoided.contains { Optional($0).selects(labels) }
+            return pods.avoids(labels, in: namespace)
         }
     }
 
     /// Pods of an admitted change. Until they are bound, their room must not count for another change.
     package struct Arrival: Sendable {
         let request: String
-        let namespace: String
         let pods: RankedPods
         /// The pods that their workload already had.
         let earlier: Set<ObjectKey>
@@ -108,7 +109,8 @@ package struct NodeLoadIndex: Sendable {
     package mutating func expect(_ new: [NodeLoads.Arrival], at now: Timestamp) {
         guard !new.isEmpty else { return }
         loads.arrivals.removeAll { old in
-            old.until <= now || new.contains { ($0.namespace, $0.pods.origin) == (old.namespace, old.pods.origin) }
+            old.until <= now
+                || new.contains { ($0.pods.namespace, $0.pods.origin) == (old.pods.namespace, old.pods.origin) }
         }
         loads.arrivals += new
         loads.admissions += 1

@@ -8,4 +8,10 @@ struct RankedPods: Sendable {
     let priority: PodPriority
     var demand: PodDemand
     let labels: [String: String]
+    let namespace: String
+
+    /// Whether its anti-affinity selects a pod.
+    func avoids(_ labels: [String: String], in namespace: String) -> Bool {
+        PodDemand.terms(demand.avoided, in: self.namespace, select: labels, in: namespace)
+    }
 }

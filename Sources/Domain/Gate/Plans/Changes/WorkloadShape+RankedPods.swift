@@ -15,10 +15,10 @@ extension RankedPods {
         priority = context.priority(of: set, of: workload, in: namespace)
         guard priority.outranksWork, let needed = set.demand else { return nil }
         (self.workload, demand, selection) = (workload, needed, selecting ?? set.placement.selection)
-        self.labels = labels
+        (self.labels, self.namespace) = (labels, namespace)
         // The claims of a StatefulSet's pod may exist, and be bound to a zone or a node.
         let hasClaims: Bool = spec?["volumeClaimTemplates"]?.arrayValue?.isEmpty == false
-        demand.isConfined = needed.isConfined || hasClaims || workload?.kind == .daemonSet
+        if hasClaims || workload?.kind == .daemonSet { demand.topologyKeys.insert(NodeLabels.hostname) }
     }
 
     /// Whether one of these pods can take the room of its predecessor.

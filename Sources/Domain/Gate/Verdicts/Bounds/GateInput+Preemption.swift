@@ -16,16 +16,16 @@ extension GateInput {
         let starting: [RankedPods] = rankedPods
         guard !starting.isEmpty else { return nil }
         let loads: NodeLoads = context.commitments.nodeLoads
-        var all: [(pods: RankedPods, namespace: String)] = starting.map { ($0, request.namespace) }
+        var all: [RankedPods] = starting
         for arrival in loads.arrivals where arrival.until > context.now && arrival.request != request.uid {
             var pods: RankedPods = arrival.pods
-            if arrival.namespace == request.namespace, starting.contains(where: { $0.origin == pods.origin }) {
+            if pods.namespace == request.namespace, starting.contains(where: { $0.origin == pods.origin }) {
                 continue
             }
-            pods.count -= loads.pods(of: pods.workload, in: arrival.namespace).keys.count {
+            pods.count -= loads.pods(of: pods.workload, in: pods.namespace).keys.count {
                 !arrival.earlier.contains($0)
             }
-            if pods.count > 0 { all.append((pods, arrival.namespace)) }
+            if pods.count > 0 { all.append(pods) }
         }
         let placement = Placement(of: all, loads)
         for (index, pods) in starting.enumerated() {
@@ -39,7 +39,7 @@ extension GateInput {
     package var arrivals: [NodeLoads.Arrival] {
         rankedPods.map { pods in
             NodeLoads.Arrival(
-                request: request.uid, namespace: request.namespace, pods: pods,
+                request: request.uid, pods: pods,
                 earlier: Set(context.commitments.nodeLoads.pods(of: pods.workload, in: request.namespace).keys),
                 until: context.now + .seconds(20))
         }

@@ -1,16 +1,18 @@
+import KubeCore
+
 /// Whether the scheduler can place new pods without stopping others, in whichever order and on whichever nodes it does that.
 struct Placement {
     private let loads: NodeLoads
     private let starting: [RankedPods]
 
-    /// - Parameter starting: all pods that are about to start, with their namespaces.
-    init(of starting: [(pods: RankedPods, namespace: String)], _ loads: NodeLoads) {
+    /// - Parameter starting: all pods that are about to start.
+    init(of starting: [RankedPods], _ loads: NodeLoads) {
         self.loads = loads
-        self.starting = starting.map { ranked, namespace in
+        self.starting = starting.map { ranked in
             // Unlike its template, the running pods of a workload include injected sidecars. An operator's pods can differ.
             guard let workload = ranked.workload, Neighbors.podOwners.contains(workload.kind) else { return ranked }
             var pods: RankedPods = ranked
-            for pod in loads.pods(of: workload, in: namespace).values {
+            for pod in loads.pods(of: workload, in: ranked.namespace).values {
                 pods.demand.resources.merge(pod.resources.filter { !$0.key.contains("/") }, uniquingKeysWith: max)
             }
             return pods
@@ -20,28 +22,45 @@ struct Placement {
     /// How many running pods can be stopped for one of the starting sets; 0 if all its pods find room.
     func victims(ofSet index: Int) -> Int {
         let pods: RankedPods = starting[index]
+        let keys: [String] = Array(pods.demand.topologyKeys)
+        let suitable: [(key: String, value: NodeLoads.Offer)] = loads.offers.lazy.filter { $1.suits(pods, named: $0) }
+        // Interlock cannot tell which domain is left to the pods, so each of them must do.
+        let domains: [[String?]: [(key: String, value: NodeLoads.Offer)]] = Dictionary(grouping: suitable) {
+            name, offer in
+            keys.map { $0 == NodeLabels.hostname ? name : offer.labels[$0] }
+        }
+        return domains.values.reduce(0) { $0 + victims(ofSet: index, on: $1) }
+    }
+
+    private func victims(ofSet index: Int, on nodes: [(key: String, value: NodeLoads.Offer)]) -> Int {
+        let pods: RankedPods = starting[index]
+        // Pods that avoid each other need a node each, and a pod of another set can keep them off a whole node.
+        let perNode: Int = pods.avoids(pods.labels, in: pods.namespace) ? 1 : pods.count
+        let sizes: [Int?] = starting.map { rival in
+            pods.avoids(rival.labels, in: rival.namespace) || rival.avoids(pods.labels, in: pods.namespace)
+                ? nil : pods.demand.places(takenBy: rival.demand)
+        }
+        // With so many places, the other nodes need no visit, wherever the other sets go.
+        let enough: Int = starting.indices.reduce(0) {
+            $0 + starting[$1].count * ($1 == index ? 1 : sizes[$1] ?? perNode)
+        }
         var (places, victims): (Int, Int) = (0, 0)
         // For each other set, the most places that one of its pods can take away.
         var taken: [Int: Int] = [:]
-        // With so many places, the other nodes need no visit, wherever the other sets go.
-        let enough: Int = starting.indices.reduce(0) {
-            $0 + starting[$1].count * ($1 == index ? 1 : pods.demand.places(takenBy: starting[$1].demand))
-        }
-        for (name, offer) in loads.offers where offer.suits(pods, named: name) {
-            let room = NodeRoom(offer, Array((loads.occupants[name] ?? [:]).values), for: pods)
+        for (name, offer) in nodes {
+            let room = NodeRoom(offer, loads.occupants[name] ?? [:], for: pods)
+            let usable: Int = sizes.contains(nil) ? min(room.places, perNode) : room.places
             var left: Int = room.places
             for (other, rival) in starting.enumerated() where other != index && offer.suits(rival, named: name) {
-                let each: Int = min(room.places, pods.demand.places(takenBy: rival.demand))
-                taken[other] = max(taken[other] ?? 0, each)
+                let each: Int = min(room.places, sizes[other] ?? .max)
+                taken[other] = max(taken[other] ?? 0, min(each, usable))
                 left -= each * rival.count
             }
-            places += room.places
-            if places >= enough, !pods.demand.isConfined { return 0 }
-            if left < pods.count { victims += room.victims }
+            places += usable
+            if places >= enough { return 0 }
+            if left < perNode { victims += room.victims }
         }
-        // Interlock cannot tell which nodes are left to confined pods, so each of them must do.
-        let free: Int = taken.reduce(places) { $0 - $1.value * starting[$1.key].count }
-        return pods.demand.isConfined || free < pods.count ? victims : 0
+        return taken.reduce(places) { $0 - $1.value * starting[$1.key].count } < pods.count ? victims : 0
     }
 }
 
@@ -59,24 +78,28 @@ private struct NodeRoom {
     /// The running pods that can be in the way of one more. The scheduler stops none if even all of them would not make room.
     let victims: Int
 
-    init(_ offer: NodeLoads.Offer, _ occupants: [NodeLoads.Occupant], for pods: RankedPods) {
+    init(_ offer: NodeLoads.Offer, _ occupants: [ObjectKey: NodeLoads.Occupant], for pods: RankedPods) {
         // A negative priority marks pods that exist to give way. The scheduler does not wait for other terminating pods.
-        let holders: [NodeLoads.Occupant] = occupants.filter { $0.priority >= 0 }
+        let holders: [NodeLoads.Occupant] = occupants.values.filter { $0.priority >= 0 }
+        let repelling: [NodeLoads.Occupant] = occupants.filter { $1.repels(pods, from: $0.namespace) }.values.filter {
+            $0.priority >= 0
+        }
         let lower: [NodeLoads.Occupant] = holders.filter { $0.priority < pods.priority.value }
         let requests: [String: Int] = pods.demand.resources
         var free: [String: Int] = offer.resources
         for (name, amount) in holders.lazy.flatMap(\.resources) { free[name, default: 0] -= amount }
         // The host ports of the running pods are unknown.
-        let isBlocked: Bool = holders.contains { pods.demand.hasHostPort || $0.repels(pods) }
+        let isBlocked: Bool = !repelling.isEmpty || (pods.demand.hasHostPort && !holders.isEmpty)
         let fitting: Int = isBlocked ? 0 : max(0, requests.map { (free[$0.key] ?? 0) / $0.value }.min() ?? 0)
         let lacking: [String: Int] = requests.mapValues { $0 * (fitting + 1) }.filter { free[$0.key] ?? 0 < $0.value }
         let makesRoom: Bool =
             lacking.allSatisfy { name, amount in
                 lower.reduce(free[name] ?? 0) { $0 + ($1.resources[name] ?? 0) } >= amount
-            } && !holders.contains { $0.priority >= pods.priority.value && !$0.isTerminating && $0.repels(pods) }
-        let inTheWay: Int = lower.count { pod in
-            !pod.isTerminating
-                && (pods.demand.hasHostPort || pod.repels(pods) || pod.resources.keys.contains { lacking[$0] != nil })
+            } && !repelling.contains { $0.priority >= pods.priority.value && !$0.isTerminating }
+        let inTheWay: Int = occupants.count { key, pod in
+            pod.priority >= 0 && pod.priority < pods.priority.value && !pod.isTerminating
+                && (pods.demand.hasHostPort || pod.repels(pods, from: key.namespace)
+                    || pod.resources.keys.contains { lacking[$0] != nil })
         }
         (places, victims) = (fitting, makesRoom ? inTheWay : 0)
     }
