@@ -130,11 +130,18 @@ extension TargetPlanner {
         }
         switch try source.dryRun(change, on: live, forcedAs: nil) {
         case .applied(let after, _):
+            if let path = change.failedRemoval(from: live?.spec, leaving: after.spec) {
+                return .denied("\(title): \(path) is null, but \(TaskChange.removalAdvice)")
+            }
             let owners = TakenFields.of(
                 fieldsOf: TaskFieldManager.name(of: source.task), before: live?.managedFields,
                 after: after.managedFields)
             return .planned(
                 change, live: live, after: after.withoutInventedValues(for: change, of: live), owners: owners)
+        // The settings of a rolling update would have to go with its type.
+        case .rejected(let message)
+        where live != nil && message.contains(#/rollingUpdate: (Forbidden|Invalid.*only allowed)/#):
+            return .denied("\(message); \(TaskChange.removalAdvice)")
         case .rejected(let message):
             // The usual cause is a misspelled name.
             return .denied(live == nil ? "\(title) does not exist, and cannot be created: \(message)" : message)

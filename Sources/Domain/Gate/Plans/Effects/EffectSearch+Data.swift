@@ -54,7 +54,8 @@ extension EffectSearch {
             pods.map { pod in pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)" }
             + cronJobs.map { "CronJob \(Self.name(of: $0))" }
         let names: String = Self.list(removed.map { $0.contains(" ") ? "?" : $0 })
-        let loss: String = "removes the \(removed.count == 1 ? "key" : "keys") \(names)"
+        let verb: String = removed.allSatisfy { kept[$0] != nil } ? "empties" : "removes"
+        let loss: String = "\(verb) the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
             // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist.
             let isOwnWork: Bool = !isDeletion || (cronJobs.isEmpty && pods.allSatisfy { isLeaving($0) })
