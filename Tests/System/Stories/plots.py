@@ -120,7 +120,7 @@ NAMED = {
     **{name: Plot("chart", name) for name in ("spread-pods", "unplanned-rollback", "immutable-field")},
     **{name: Plot("rollout", name) for name in ("labelled-pods", "harmful-rollback", "restored-strategy")},
     **{name: Plot("write", name) for name in ("stopped-owner", "repeated-revert")},
-    **{name: Plot("rollout", name) for name in ("spread-move", "attempted-repair")},
+    **{name: Plot("rollout", name) for name in ("spread-move", "attempted-repair", "unreported-outage", "removing-task")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),

@@ -10,6 +10,7 @@ from machines import node
 from team import Team, patiently
 
 RECREATE = {"type": "Recreate", "rollingUpdate": None}
+STRATEGIC = "strategic-merge-patch+json"
 
 
 def image(tag):
@@ -417,26 +418,67 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}), "preempt up to 1 running pod")
         self.note = "the move has needed no person"
 
-    def attempted_repair(self):
-        """A failed attempt to repair an outage does not hide the last revision that was ready."""
-        item = self.workload("Deployment", "chat", 1, 0)
-        item["spec"]["strategy"], container = RECREATE, item["spec"]["template"]["spec"]["containers"][0]
+    def break_release(self, name, strategy):
+        """A release without the Secret takes a server down. Returns functions that write it, and the template before."""
+        item = self.workload("Deployment", name, 1, 0)
+        item["spec"]["strategy"], container = strategy, item["spec"]["template"]["spec"]["containers"][0]
         container["envFrom"] = [{"secretRef": {"name": "database"}}]
         created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
-        until("it has served", lambda: self.observer.running(self.name, "chat") and time.time() > created + 5)
+        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
 
-        def write(client, **fields):
+        def write(client, ready=1, **fields):
             patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
             generation = patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
-            until("it is seen", lambda: self.status(item).get("observedGeneration") == generation)
-            until("its pod exists", lambda: self.status(item).get("updatedReplicas"))
+            wanted = {"observedGeneration": generation, "updatedReplicas": 1, "readyReplicas": ready or None}
+            until("it is rolled out", lambda: all(self.status(item).get(key) == wanted[key] for key in wanted))
 
-        broken = {"image": "example.com/model:2-bad", "envFrom": None}
-        write(self.admin, **broken)
-        write(self.agent, **broken, env=[{"name": "LOG", "value": "debug"}])
-        write(self.agent)
-        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        release = functools.partial(write, ready=0, image="example.com/model:2-bad", envFrom=None)
+        release(self.admin)
+        return release, write
+
+    def attempted_repair(self):
+        """Neither a failed repair nor a second attempt at the release hides the last revision that was ready."""
+        release, restore = self.break_release("chat", RECREATE)
+        release(self.agent, env=[{"name": "LOG", "value": "debug"}])
+        restore(self.agent)
+        release(self.admin)
+        restore(self.agent)
+        self.note = "the returns have needed no person"
+
+    def unreported_outage(self):
+        """With this strategy, Kubernetes calls a Deployment available although it has no ready pod."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
+            release(self.admin, env=[{"name": "LOG", "value": "debug"}])
+            restore(self.agent)
         self.note = "the return has needed no person"
+
+    def removing_task(self):
+        """A task cannot remove a field, and must not claim that it has."""
+        item = self.server("chat", 1, gpus=0)
+        container = {"name": "main", "env": [{"name": "LOG", "value": "debug"}]}
+        self.admin.patch(item, {"spec": {"template": {"spec": {"containers": [container]}}}}, media=STRATEGIC)
+        self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        pods = [{"containers": [container | {"env": None}]}, {"nodeSelector": {"fleet": None}}]
+        chat = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
+        changes = [{"target": chat, "spec": spec} for spec in [{"template": {"spec": pod}} for pod in pods]]
+        changes.append({"target": chat, "spec": {"strategy": {"type": "Recreate"}}})
+        changes.append({"target": {"apiVersion": "v1", "kind": "ConfigMap", "name": "app"}, "data": {"a": None}})
+        for number, change in enumerate(changes):
+            status = self.decided(f"remove-{number}", change)
+            require(status["phase"] == "Denied" and "cannot remove a field" in status["message"], status["message"])
+        unset = {"replicas": 2, "template": {"metadata": {"creationTimestamp": None}, "spec": {"volumes": None}}}
+        status = self.decided("scale", {"target": chat, "spec": unset})
+        require(status["verdict"]["decision"] == "Allow", status["message"])
+        self.note = "each task has said what it can do"
+
+    def decided(self, name, change):
+        """The status of a new task, as soon as it has a verdict."""
+        spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}
+        task = make("AgentTask", name, self.name, spec=spec | {"changes": [change | {"name": "change"}]})
+        patiently(lambda: self.agent.create(task))
+        until(f"{name} has a verdict", lambda: self.status(task).get("verdict") or self.status(task).get("phase") == "Denied")
+        return self.status(task)
 
     def injected_pods(self):
         """A webhook gives the pods a class and a large sidecar, which their template does not show."""
@@ -597,12 +639,7 @@ class RolloutStory(Team):
 
         def decision(name, spec):
             target = {"apiVersion": "batch/v1", "kind": "Job", "name": name}
-            changes = [{"name": "run", "operation": "Run", "target": target, "spec": spec}]
-            reasons = {"agent": "bot", "objective": "Run the export", "justification": "The last run has failed"}
-            task = make("AgentTask", name, self.name, spec=reasons | {"changes": changes})
-            patiently(lambda: self.agent.create(task))
-            until(f"{name} has a verdict", lambda: self.status(task).get("verdict"))
-            return self.status(task)["verdict"]
+            return self.decided(name, {"operation": "Run", "target": target, "spec": spec})["verdict"]
 
         for name, spec in ("other", job | {"completions": 2}), ("first", job):
             verdict = decision(name, spec)

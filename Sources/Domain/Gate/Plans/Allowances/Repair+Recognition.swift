@@ -16,9 +16,7 @@ extension EffectSearch {
         let ready = Set(live.pods.filter(\.isReady).map(\.revision))
         // A pod that is only known from the status has no revision, and counts as one of the present template.
         if live.replicas > 0, !ready.contains(""),
-            revisions().isLastReady(
-                change.after?["template"], insteadOf: change.before?["template"], ready: ready,
-                status: change.state.status)
+            revisions().isLastReady(after: change, ready: ready)
         {
             return .revision
         }

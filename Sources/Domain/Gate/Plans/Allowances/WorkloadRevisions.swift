@@ -83,23 +83,28 @@ package struct WorkloadRevisions: Sendable {
 
     /// Whether a template is the last one that was ready, while the present one is not.
     ///
-    /// Kubernetes keeps no history of readiness. Without ready pods, the last different template counts, and so does the last
-    /// one from before the outage, because attempts to repair it add revisions.
+    /// Kubernetes keeps no history of readiness, and attempts to repair an outage add revisions. Without ready pods, the last
+    /// different template counts, and so do the last one that the controller has seen ready and the last one from before the outage.
     ///
-    /// - Parameters:
-    ///   - ready: the revisions of the ready pods.
-    ///   - status: of the workload.
-    func isLastReady(_ template: JSONValue?, insteadOf present: JSONValue?, ready: Set<String>, status: JSONValue?)
-        -> Bool
-    {
-        let others: [Revision] = all.filter { !Self.areAlike($0.template, present) }
+    /// - Parameter ready: the revisions of the ready pods.
+    func isLastReady(after change: TargetChange, ready: Set<String>) -> Bool {
+        let others: [Revision] = all.filter { !Self.areAlike($0.template, change.before?["template"]) }
         guard ready.isSubset(of: others.map(\.name)) else { return false }
         // The last revision that a StatefulSet has rolled out in full.
-        let completed: String? = status?["currentRevision"]?.stringValue
+        let completed: String? = change.state.status?["currentRevision"]?.stringValue
         let known: Revision? = others.last { ready.contains($0.name) } ?? others.last { $0.name == completed }
-        let candidates: [Revision?] =
-            known.map { [$0] } ?? [previous == nil ? nil : others.last, lastBeforeOutage(in: status)]
-        return candidates.contains { $0.map { Self.areAlike($0.template, template) } == true }
+        let likely: [Revision?] = [
+            others.last, others.last { change.state.readyRevisions.contains($0.name) },
+            lastBeforeOutage(in: change.state.status),
+        ]
+        let candidates: [Revision] = known.map { [$0] } ?? likely.compactMap(\.self).filter { !wasRolledBack($0) }
+        return candidates.contains { Self.areAlike($0.template, change.after?["template"]) }
+    }
+
+    /// Whether somebody has left it for an older template. Kubernetes gives the revision of that one the next number.
+    private func wasRolledBack(_ revision: Revision) -> Bool {
+        guard let next = all.first(where: { $0.number > revision.number }) else { return false }
+        return next.created < revision.created || (next.isReused && next.created == revision.created)
     }
 
     /// Nil unless the status of a Deployment says since when it is unavailable.

@@ -1,5 +1,6 @@
 import Gate
 import InterlockAPI
+import JSON
 import KubeCore
 import Synchronization
 
@@ -8,6 +9,7 @@ import Synchronization
 final class WorkloadCache: Sendable {
     private struct State {
         var workloads: ClusterWorkloads = ClusterWorkloads()
+        var readyRevisions: ReadyRevisions = ReadyRevisions()
         var policies: PolicySet = PolicySet([])
         var ofPolicies: [TargetKind: WatchedKind] = WatchedKind.all(of: PolicySet([]))
         var raised: Set<TargetKind> = []
@@ -175,6 +177,14 @@ final class WorkloadCache: Sendable {
 
     /// No total depends on them, so no listener is called.
     func updateNodeLoads(_ change: (inout NodeLoadIndex) -> Void) { state.withLock { change(&$0.workloads.nodeLoads) } }
+
+    func noteReadiness(of pod: PackedJSON, owner: WorkloadID, in namespace: String) {
+        state.withLock { $0.readyRevisions.note(pod, of: owner, in: namespace, among: $0.workloads.nodeLoads.loads) }
+    }
+
+    func readyRevisions(of workload: WorkloadID, in namespace: String) -> [String] {
+        state.withLock { $0.readyRevisions.of(workload, in: namespace) }
+    }
 
     private func reconfigure(_ change: (inout State) -> Void) {
         modify { state in

@@ -206,10 +206,12 @@ actor WorkloadRecorder {
     }
 
     private func recordLoad(of pod: PackedJSON, _ template: PodTemplate, as key: ObjectKey) {
+        let owner: WorkloadID? = Self.owner(of: pod)
         let occupant: NodeLoads.Occupant? = (pod.isFinishedPod ? nil : pod.nodeOfPod).map {
-            NodeLoads.Occupant(pod, on: $0, template, owner: Self.owner(of: pod))
+            NodeLoads.Occupant(pod, on: $0, template, owner: owner)
         }
         cache.updateNodeLoads { $0.set(occupant, for: key) }
+        if let owner { cache.noteReadiness(of: pod, owner: owner, in: key.namespace) }
     }
 
     /// Records an object that costs nothing itself, but may stand between pods and their top owner.
