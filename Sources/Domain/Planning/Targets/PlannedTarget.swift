@@ -37,7 +37,7 @@ extension PlannedTarget {
         admitted.before = live?.admittedDigest
         admitted.after = after?.specDigest
         if change.target.kind == .gpuNodePool { admitted.spec = after?.spec.objectValue }
-        if !change.target.kind.isOwn { admitted.spec = change.content }
+        if !change.target.kind.isOwn { admitted.spec = change.storableContent }
         if let live, let content = change.content, after != nil {
             admitted.earlier = EarlierValues(of: content, in: live.spec, digest: live.specDigest, owners: owners)
             admitted.withholdEarlierValues()

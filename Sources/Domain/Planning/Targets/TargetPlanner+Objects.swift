@@ -141,7 +141,9 @@ extension TargetPlanner {
         // The settings of a rolling update would have to go with its type.
         case .rejected(let message)
         where live != nil && message.contains(#/rollingUpdate: (Forbidden|Invalid.*only allowed)/#):
-            return .denied("\(message); \(TaskChange.removalAdvice)")
+            return .denied(
+                "\(message); a task cannot remove this field, so use a direct write, or keep the type and set maxSurge: 0 and maxUnavailable: 100% (Deployment) or a partition (StatefulSet)"
+            )
         case .rejected(let message):
             // The usual cause is a misspelled name.
             return .denied(live == nil ? "\(title) does not exist, and cannot be created: \(message)" : message)
