@@ -621,6 +621,22 @@ class ChartStory(ReleaseStory):
         text = self.helm("install", "other", self.chart, "--server-side=false")
         require("one object at a time" in text and "try again" not in text.lower(), f"helm install: {text}")
 
+    def replaced_release(self):
+        """Helm changes the kept history before it sends the record that Interlock can refuse."""
+        self.save(self.web, self.hook)
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+        command = "uninstall", "web", "--keep-history"
+        if task := re.search(r"interlock wait (\S+)", self.helm(*command)):
+            self.admit(make("AgentTask", task[1], self.name))
+            self.helm(*command)
+        self.save(self.web, self.hook, self.role)
+        text = self.helm("install", "web", self.chart, "--replace")
+        require(f"helm uninstall web -n {self.name} --no-hooks" in text, f"helm install: {text}")
+        self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", text)[1], self.name))
+        self.helm("uninstall", "web", "--no-hooks")
+        text = self.helm("install", "web", self.chart, "--replace")
+        require("STATUS: deployed" in text, f"helm install: {text}")
+
     def immutable_field(self):
         """The API server rejects one object, and the approval still covers the return of the others."""
         store = self.workload("StatefulSet", "db", 1, 0)
