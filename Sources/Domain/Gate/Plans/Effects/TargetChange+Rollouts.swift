@@ -5,9 +5,21 @@ import KubeCore
 extension TargetChange {
     /// The pods that a rollout starts beside those that they replace, as far as no total counts them yet.
     var surgePods: Int {
-        guard let progress = widenedRollout else { return 0 }
+        guard let progress = widenedRollout, !dropsUnboundPods else { return 0 }
         let (old, new) = (mostPods(of: before), mostPods(of: after))
         return max(0, progress.peak(scaledTo: new) - new - max(0, progress.existing - old))
+    }
+
+    /// Whether it deletes all pods of a Deployment at once, and none has a node. They are gone immediately, as with `Recreate`.
+    private var dropsUnboundPods: Bool {
+        guard kind == .deployment, changesTemplate, let replicas = after?["replicas"].podCount,
+            let query = revisionQuery,
+            case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
+        else { return false }
+        let strategy = RolloutStrategy(of: kind, after, replicas: replicas)
+        let surge: Int = RolloutStrategy(of: kind, after, replicas: mostPods(of: after)).surge
+        return strategy.replacesPods && surge == 0 && strategy.unavailable >= replicas && !pods.isEmpty
+            && pods.allSatisfy { $0[path: "spec", "nodeName"] == nil }
     }
 
     /// The rollout after the change, if the change starts it or lets it have more pods. Pending pods count too, because
