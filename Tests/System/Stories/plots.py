@@ -117,10 +117,14 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("drained-set", "missing-pods", "reloaded-room")},
     **{name: Plot("rollout", name) for name in ("crowded-undo", "avoided-pod", "injected-pods")},
     **{name: Plot("rollout", name) for name in ("indirect-pods", "run-template", "reloading-rollback")},
-    **{name: Plot("chart", name) for name in ("spread-pods", "unplanned-rollback", "immutable-field")},
+    **{
+        name: Plot("chart", name)
+        for name in ("spread-pods", "unplanned-rollback", "immutable-field", "replaced-release")
+    },
     **{name: Plot("rollout", name) for name in ("labelled-pods", "harmful-rollback", "restored-strategy")},
     **{name: Plot("write", name) for name in ("stopped-owner", "repeated-revert")},
-    **{name: Plot("rollout", name) for name in ("spread-move", "attempted-repair", "unreported-outage", "removing-task")},
+    **{name: Plot("rollout", name) for name in ("spread-move", "attempted-repair", "unreported-outage")},
+    **{name: Plot("rollout", name) for name in ("retried-release", "manual-rollout", "moving-task", "removing-task")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),

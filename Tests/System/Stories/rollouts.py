@@ -5,7 +5,7 @@ import json
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from api import Failure, make, require, run, seconds, until
+from api import Failure, make, require, run, seconds, timestamp, until
 from machines import node
 from team import Team, patiently
 
@@ -419,7 +419,7 @@ class RolloutStory(Team):
         self.note = "the move has needed no person"
 
     def break_release(self, name, strategy):
-        """A release without the Secret takes a server down. Returns functions that write it, and the template before."""
+        """A release without the Secret takes a server down. Returns functions that write it and its predecessor."""
         item = self.workload("Deployment", name, 1, 0)
         item["spec"]["strategy"], container = strategy, item["spec"]["template"]["spec"]["containers"][0]
         container["envFrom"] = [{"secretRef": {"name": "database"}}]
@@ -449,9 +449,67 @@ class RolloutStory(Team):
         """With this strategy, Kubernetes calls a Deployment available although it has no ready pod."""
         with self.world.uptime:
             release, restore = self.break_release("chat", {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
+            # Without a probe, a crashing pod is ready for a moment.
+            pods = self.observer.pods.all(self.name)
+            pod = next(pod for pod in pods if pod["spec"]["containers"][0]["image"].endswith("-bad"))
+            for status in "True", "False":
+                ready = {"type": "Ready", "status": status, "lastTransitionTime": timestamp()}
+                target = make("Pod", pod["metadata"]["name"], self.name)
+                self.admin.patch(target, {"status": {"conditions": [ready]}}, "/status")
             release(self.admin, env=[{"name": "LOG", "value": "debug"}])
             restore(self.agent)
         self.note = "the return has needed no person"
+
+    def retried_release(self):
+        """The team tries an older, broken release again, which for Kubernetes is an undo."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", RECREATE)
+            restore(self.admin, image="example.com/model:3")
+            release(self.admin)
+            restore(self.agent, image="example.com/model:3")
+        self.note = "the return has needed no person"
+
+    def manual_rollout(self):
+        """With OnDelete, the status of a StatefulSet keeps naming its first revision as the current one."""
+        item = self.workload("StatefulSet", "db", 1, 0)
+        item["spec"]["updateStrategy"], container = (
+            {"type": "OnDelete"},
+            item["spec"]["template"]["spec"]["containers"][0],
+        )
+
+        def write(client, name):
+            patch = {"spec": {"template": {"spec": {"containers": [container | {"image": name}]}}}}
+            return patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
+
+        def runs(name):
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"] == "db-0"]
+            return any(
+                (pod["spec"]["containers"][0]["image"], pod["status"]["phase"]) == (name, "Running") for pod in pods
+            )
+
+        with self.world.uptime:
+            self.admin.create(item)
+            until("it runs", lambda: runs(container["image"]))
+            for name in "b.example.com/db:2", "c.example.com/db:3-bad":
+                generation = write(self.admin, name)
+                until("it is seen", lambda wanted=generation: self.status(item).get("observedGeneration") == wanted)
+                self.admin.delete(make("Pod", "db-0", self.name))
+                until(f"{name} runs", lambda name=name: runs(name))
+            self.refused(lambda: write(self.agent, container["image"]), "interlock wait")
+            write(self.agent, "b.example.com/db:2")
+        self.note = "only the last ready revision has passed"
+
+    def moving_task(self):
+        """Pods without a node are gone at once, so their replacements need no more room under the limit."""
+        item = self.admin.create(self.workload("Deployment", "chat", 2, 3, fleet="retired"))
+        until("its pods wait", lambda: self.status(item).get("replicas") == 2)
+        move = {"template": {"spec": {"nodeSelector": {"fleet": "fixed"}}}}
+        move["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
+        status = self.decided(
+            "move", {"target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}, "spec": move}
+        )
+        require(status["verdict"]["decision"] == "Allow", status["message"])
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
 
     def removing_task(self):
         """A task cannot remove a field, and must not claim that it has."""
@@ -466,10 +524,18 @@ class RolloutStory(Team):
         changes.append({"target": {"apiVersion": "v1", "kind": "ConfigMap", "name": "app"}, "data": {"a": None}})
         for number, change in enumerate(changes):
             status = self.decided(f"remove-{number}", change)
-            require(status["phase"] == "Denied" and "cannot remove a field" in status["message"], status["message"])
+            require(status["phase"] == "Denied" and "cannot remove this field" in status["message"], status["message"])
         unset = {"replicas": 2, "template": {"metadata": {"creationTimestamp": None}, "spec": {"volumes": None}}}
         status = self.decided("scale", {"target": chat, "spec": unset})
         require(status["verdict"]["decision"] == "Allow", status["message"])
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        nightly["spec"].update(schedule="0 3 29 2 *", startingDeadlineSeconds=5)
+        self.admin.create(nightly)
+        target = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly"}
+        self.decided("unset", {"target": target, "spec": {"startingDeadlineSeconds": None}})
+        for task in make("AgentTask", "scale", self.name), make("AgentTask", "unset", self.name):
+            until("it has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded", 30)
+        require("startingDeadlineSeconds" not in self.admin.get(nightly)["spec"], "the deadline has stayed")
         self.note = "each task has said what it can do"
 
     def decided(self, name, change):
@@ -477,7 +543,7 @@ class RolloutStory(Team):
         spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}
         task = make("AgentTask", name, self.name, spec=spec | {"changes": [change | {"name": "change"}]})
         patiently(lambda: self.agent.create(task))
-        until(f"{name} has a verdict", lambda: self.status(task).get("verdict") or self.status(task).get("phase") == "Denied")
+        until("it is judged", lambda: "verdict" in (status := self.status(task)) or status.get("phase") == "Denied")
         return self.status(task)
 
     def injected_pods(self):

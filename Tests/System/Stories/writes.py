@@ -401,6 +401,7 @@ class WriteStory(Team):
         for client, value in (self.agent, "2"), (self.agent, None), (self.person, "2"):
             patiently(lambda client=client, value=value: client.patch(settings, {"data": {"b": value}}))
         self.refused(lambda: self.agent.patch(settings, {"data": {"b": None}}), "interlock wait")
+        self.refused(lambda: self.agent.patch(settings, {"data": {"a": ""}}), "empties the key a")
         self.note = "the person's changes stayed"
 
     def single_runs(self):
@@ -418,6 +419,8 @@ class WriteStory(Team):
             require("hostNetwork: true" in why and "tolerations" not in why, why)
             require("audience: vault" in why if volumes else "kube-api-access" not in why, why)
         self.refused(lambda: self.agent.create(self.workload("Job", "endless")), "short spec.activeDeadlineSeconds")
+        spec = {"type": "LoadBalancer", "ports": [{"port": 80}]}
+        self.refused(lambda: self.agent.create(make("Service", "web", self.name, spec=spec)), "to be harmless: type\n")
         self.note = "the requests show what was written"
 
     def idle_connections(self):

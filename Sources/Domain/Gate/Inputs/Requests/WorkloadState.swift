@@ -31,8 +31,7 @@ package struct WorkloadState: Sendable, Hashable {
     package var restoresRevision: Bool = false
     /// The same, if a policy has the action UndoRollout for its kind. Otherwise its fields count as other actions.
     package var isUndo: Bool = false
-    /// The names of the revisions in which the controller has seen a ready pod.
-    package var readyRevisions: [String] = []
+    package var seenRevisions: SeenRevisions?
 
     package var neighbors: Neighbors = Neighbors()
     /// Of the earlier changes of its request, and of other requests of the last moments.

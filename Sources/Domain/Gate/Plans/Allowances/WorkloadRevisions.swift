@@ -83,22 +83,26 @@ package struct WorkloadRevisions: Sendable {
 
     /// Whether a template is the last one that was ready, while the present one is not.
     ///
-    /// Kubernetes keeps no history of readiness, and attempts to repair an outage add revisions. Without ready pods, the last
-    /// different template counts, and so do the last one that the controller has seen ready and the last one from before the outage.
+    /// Ready pods settle that. Without any, what the controller has seen counts, and so does what Kubernetes' records suggest,
+    /// because the controller may have restarted, and attempts to repair an outage add revisions.
     ///
     /// - Parameter ready: the revisions of the ready pods.
     func isLastReady(after change: TargetChange, ready: Set<String>) -> Bool {
         let others: [Revision] = all.filter { !Self.areAlike($0.template, change.before?["template"]) }
         guard ready.isSubset(of: others.map(\.name)) else { return false }
-        // The last revision that a StatefulSet has rolled out in full.
-        let completed: String? = change.state.status?["currentRevision"]?.stringValue
-        let known: Revision? = others.last { ready.contains($0.name) } ?? others.last { $0.name == completed }
-        let likely: [Revision?] = [
-            others.last, others.last { change.state.readyRevisions.contains($0.name) },
-            lastBeforeOutage(in: change.state.status),
-        ]
-        let candidates: [Revision] = known.map { [$0] } ?? likely.compactMap(\.self).filter { !wasRolledBack($0) }
-        return candidates.contains { Self.areAlike($0.template, change.after?["template"]) }
+        func isWanted(_ revision: Revision) -> Bool { Self.areAlike(revision.template, change.after?["template"]) }
+        func other(named name: String?) -> Revision? { others.last { $0.name == name } }
+        if let serving = others.last(where: { ready.contains($0.name) }) { return isWanted(serving) }
+        let (seen, status): (SeenRevisions?, JSONValue?) = (change.state.seenRevisions, change.state.status)
+        if other(named: seen?.lastReady).map(isWanted) == true { return true }
+        // The last revision that a StatefulSet has rolled out in full. With OnDelete, it never advances.
+        if change.before?[path: "updateStrategy", "type"] != "OnDelete",
+            let completed = other(named: status?["currentRevision"]?.stringValue)
+        {
+            return isWanted(completed)
+        }
+        return [others.last, other(named: seen?.lastHealthy), lastBeforeOutage(in: status)].compactMap(\.self)
+            .contains { isWanted($0) && !wasRolledBack($0) }
     }
 
     /// Whether somebody has left it for an older template. Kubernetes gives the revision of that one the next number.

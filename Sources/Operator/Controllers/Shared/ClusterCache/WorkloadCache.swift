@@ -182,7 +182,7 @@ final class WorkloadCache: Sendable {
         state.withLock { $0.readyRevisions.note(pod, of: owner, in: namespace, among: $0.workloads.nodeLoads.loads) }
     }
 
-    func readyRevisions(of workload: WorkloadID, in namespace: String) -> [String] {
+    func seenRevisions(of workload: WorkloadID, in namespace: String) -> SeenRevisions? {
         state.withLock { $0.readyRevisions.of(workload, in: namespace) }
     }
 

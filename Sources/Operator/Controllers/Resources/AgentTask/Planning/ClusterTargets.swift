@@ -117,7 +117,7 @@ struct ClusterTargets: TargetSource, ClusterTargetSource {
                 change = try await access.workloads.withRevisions(change)
                 change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
             }
-            change.state.readyRevisions = access.context.cluster.workloads.readyRevisions(
+            change.state.seenRevisions = access.context.cluster.workloads.seenRevisions(
                 of: WorkloadID(change.kind, change.target), in: access.task.namespace)
             return try await access.workloads.withNeighbors(change, under: policies)
         }
