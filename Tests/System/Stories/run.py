@@ -20,7 +20,9 @@ from leftovers import LeftoverStory
 from operators import OperatorStory
 from plots import NAMED, find
 from pools import PoolStory
+from preemptions import PreemptionStory
 from releases import ChartStory, ReleaseStory
+from repairs import RepairStory
 from rights import RightsStory
 from rollbacks import RollbackStory
 from rollouts import RolloutStory
@@ -54,6 +56,8 @@ def tell(world, name, turn):
         "defaults": DefaultsStory,
         "rollback": RollbackStory,
         "rollout": RolloutStory,
+        "preemption": PreemptionStory,
+        "repair": RepairStory,
         "together": TogetherStory,
         "helm": ReleaseStory,
         "chart": ChartStory,

@@ -1,0 +1,159 @@
+"""Repairs that need no person, by direct writes and by tasks."""
+
+import functools
+import time
+
+from api import make, require, seconds, timestamp, until
+from rollouts import RECREATE, RolloutStory
+from team import patiently
+
+STRATEGIC = "strategic-merge-patch+json"
+
+
+class RepairStory(RolloutStory):
+    def break_release(self, name, strategy):
+        """A release without the Secret takes a server down. Returns functions that write it and its predecessor."""
+        item = self.workload("Deployment", name, 1, 0)
+        item["spec"]["strategy"], container = strategy, item["spec"]["template"]["spec"]["containers"][0]
+        container["envFrom"] = [{"secretRef": {"name": "database"}}]
+        created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
+        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
+
+        def write(client, ready=1, **fields):
+            patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
+            generation = patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
+            wanted = {"observedGeneration": generation, "updatedReplicas": 1, "readyReplicas": ready or None}
+            until("it is rolled out", lambda: all(self.status(item).get(key) == wanted[key] for key in wanted))
+
+        release = functools.partial(write, ready=0, image="example.com/model:2-bad", envFrom=None)
+        release(self.admin)
+        return release, write
+
+    def attempted_repair(self):
+        """Neither a failed repair nor a second attempt at the release hides the last revision that was ready."""
+        release, restore = self.break_release("chat", RECREATE)
+        release(self.agent, env=[{"name": "LOG", "value": "debug"}])
+        restore(self.agent)
+        release(self.admin)
+        restore(self.agent)
+        self.note = "the returns have needed no person"
+
+    def unreported_outage(self):
+        """With this strategy, Kubernetes calls a Deployment available although it has no ready pod."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
+            # Without a probe, a crashing pod is ready for a moment.
+            pods = self.observer.pods.all(self.name)
+            pod = next(pod for pod in pods if pod["spec"]["containers"][0]["image"].endswith("-bad"))
+            for status in "True", "False":
+                ready = {"type": "Ready", "status": status, "lastTransitionTime": timestamp()}
+                target = make("Pod", pod["metadata"]["name"], self.name)
+                self.admin.patch(target, {"status": {"conditions": [ready]}}, "/status")
+            release(self.admin, env=[{"name": "LOG", "value": "debug"}])
+            restore(self.agent)
+        self.note = "the return has needed no person"
+
+    def retried_release(self):
+        """The team tries an older, broken release again, which for Kubernetes is an undo."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", RECREATE)
+            restore(self.admin, image="example.com/model:3")
+            release(self.admin)
+            restore(self.agent, image="example.com/model:3")
+        self.note = "the return has needed no person"
+
+    def manual_rollout(self):
+        """With OnDelete, the status of a StatefulSet keeps naming its first revision as the current one."""
+        item = self.workload("StatefulSet", "db", 1, 0)
+        item["spec"]["updateStrategy"], container = (
+            {"type": "OnDelete"},
+            item["spec"]["template"]["spec"]["containers"][0],
+        )
+
+        def write(client, name):
+            patch = {"spec": {"template": {"spec": {"containers": [container | {"image": name}]}}}}
+            return patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
+
+        def runs(name):
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["name"] == "db-0"]
+            return any(
+                (pod["spec"]["containers"][0]["image"], pod["status"]["phase"]) == (name, "Running") for pod in pods
+            )
+
+        with self.world.uptime:
+            self.admin.create(item)
+            until("it runs", lambda: runs(container["image"]))
+            for name in "b.example.com/db:2", "c.example.com/db:3-bad":
+                generation = write(self.admin, name)
+                until("it is seen", lambda wanted=generation: self.status(item).get("observedGeneration") == wanted)
+                self.admin.delete(make("Pod", "db-0", self.name))
+                until(f"{name} runs", lambda name=name: runs(name))
+            self.refused(lambda: write(self.agent, container["image"]), "interlock wait")
+            write(self.agent, "b.example.com/db:2")
+        self.note = "only the last ready revision has passed"
+
+    def moving_task(self):
+        """Pods without a node are gone at once, so their replacements need no more room under the limit."""
+        item = self.admin.create(self.workload("Deployment", "chat", 2, 3, fleet="retired"))
+        until("its pods wait", lambda: self.status(item).get("replicas") == 2)
+        move = {"template": {"spec": {"nodeSelector": {"fleet": "fixed"}}}}
+        move["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": "100%"}}
+        status = self.decided(
+            "move", {"target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}, "spec": move}
+        )
+        require(status["verdict"]["decision"] == "Allow", status["message"])
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+
+    def removing_task(self):
+        """A task cannot remove a field, and must not claim that it has."""
+        item = self.server("chat", 1, gpus=0)
+        container = {"name": "main", "env": [{"name": "LOG", "value": "debug"}]}
+        self.admin.patch(item, {"spec": {"template": {"spec": {"containers": [container]}}}}, media=STRATEGIC)
+        self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        pods = [{"containers": [container | {"env": None}]}, {"nodeSelector": {"fleet": None}}]
+        chat = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
+        changes = [{"target": chat, "spec": spec} for spec in [{"template": {"spec": pod}} for pod in pods]]
+        changes.append({"target": chat, "spec": {"strategy": {"type": "Recreate"}}})
+        changes.append({"target": {"apiVersion": "v1", "kind": "ConfigMap", "name": "app"}, "data": {"a": None}})
+        for number, change in enumerate(changes):
+            status = self.decided(f"remove-{number}", change)
+            require(status["phase"] == "Denied" and "cannot remove this field" in status["message"], status["message"])
+        unset = {"replicas": 2, "template": {"metadata": {"creationTimestamp": None}, "spec": {"volumes": None}}}
+        status = self.decided("scale", {"target": chat, "spec": unset})
+        require(status["verdict"]["decision"] == "Allow", status["message"])
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        nightly["spec"].update(schedule="0 3 29 2 *", startingDeadlineSeconds=5)
+        self.admin.create(nightly)
+        target = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly"}
+        self.decided("unset", {"target": target, "spec": {"startingDeadlineSeconds": None}})
+        for task in make("AgentTask", "scale", self.name), make("AgentTask", "unset", self.name):
+            until("it has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded", 30)
+        require("startingDeadlineSeconds" not in self.admin.get(nightly)["spec"], "the deadline has stayed")
+        self.note = "each task has said what it can do"
+
+    def decided(self, name, change):
+        """The status of a new task, as soon as it has a verdict."""
+        spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}
+        task = make("AgentTask", name, self.name, spec=spec | {"changes": [change | {"name": "change"}]})
+        patiently(lambda: self.agent.create(task))
+        until("it is judged", lambda: "verdict" in (status := self.status(task)) or status.get("phase") == "Denied")
+        return self.status(task)
+
+    def run_template(self):
+        """A task may run the template of a CronJob as kubectl may, and neither beside a run that forbids it."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        job = nightly["spec"]["jobTemplate"]["spec"]
+        job["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "database"}}]
+        nightly["spec"]["schedule"], job["activeDeadlineSeconds"] = "0 3 29 2 *", 600
+        self.admin.create(nightly)
+
+        def decision(name, spec):
+            target = {"apiVersion": "batch/v1", "kind": "Job", "name": name}
+            return self.decided(name, {"operation": "Run", "target": target, "spec": spec})["verdict"]
+
+        for name, spec in ("other", job | {"completions": 2}), ("first", job):
+            verdict = decision(name, spec)
+            require((verdict["decision"] == "Allow") == (name == "first"), f"{name}: {verdict}")
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        require(decision("second", job)["decision"] == "RequireApproval", "two runs overlap")
+        self.note = "one run has needed no person"
