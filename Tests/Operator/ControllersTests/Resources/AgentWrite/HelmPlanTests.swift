@@ -135,6 +135,28 @@ struct HelmPlanTests {
         }
     }
 
+    @Test("if the API server refuses a read of the history, the objects are judged one at a time")
+    func refusedRead() async throws {
+        try await LeaseScenario.withCluster { leases in
+            let access = FaultyAccess(leases.cluster.controller.access) { _, call in
+                guard call.key.name == "sh.helm.release.v1.news.v1" else { return }
+                throw Status(code: 400, reason: "BadRequest", message: "a stored value")
+            }
+            try await WriteStage.lead(leases, access: access) { stage in
+                try await stage.setUp()
+                try await stage.policy(WriteStage.asksAlways)
+                let content: JSONValue = ["name": "news", "version": 2, "manifest": .string(Self.settings.text())]
+                let record = Self.record(
+                    "pending-upgrade", [], release: Base64.encode(Base64.encode(content.text().utf8).utf8)
+                ).merging(patch: ["metadata": ["name": "sh.helm.release.v1.news.v2"]])
+                let answer = try await stage.ask(
+                    "CREATE", about: "sh.helm.release.v1.news.v2", .secret, ["object": record])
+                #expect(answer.refusal == nil && answer.warnings.contains { $0.contains("with status 400") })
+                #expect(!answer.warnings.joined().contains("a stored value"))
+            }
+        }
+    }
+
     @Test(
         "any name of a Role gives a valid name for its task",
         arguments: ["web:leader", "Web Reader", "a..b", "a-.b", "é", ":"])

@@ -104,6 +104,10 @@ extension WriteJudge {
                 do { return try await work() } catch let status as Status where status.isMissingRight {
                     throw HelmGap(
                         "the controller lacks a permission; apply the output of interlock agent onboard --helm again")
+                } catch let status as Status where status.rejectsContent {
+                    // The message can quote values of a stored object, which the agent may not read.
+                    throw HelmGap(
+                        "the API server has refused a request that its plan needs, with status \(status.code)")
                 } catch let duplicate as ClientSideMerge.DuplicateKey {
                     throw HelmGap(
                         "a client-side patch cannot add or change one of several elements of \(duplicate.list) with the same key"
