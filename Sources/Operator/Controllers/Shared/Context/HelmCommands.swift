@@ -12,13 +12,13 @@ final class HelmCommands: Sendable {
 
     /// Each plan can take tens of megabytes.
     private static let concurrentPlans: Int = 3
-    private static let mostPrunedBytes: Int = 16 << 20
-    private static let prunedTime: Duration = .seconds(30)
+    private static let mostDisplacedBytes: Int = 16 << 20
+    private static let displacedTime: Duration = .seconds(30)
     /// Helm waits five minutes by default for each hook of its rollback.
     private static let rollbackTime: Duration = .seconds(900)
 
     private let planning: Mutex<Set<String>> = Mutex([])
-    private let pruned: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
+    private let displaced: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
     private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
     private let rollbacks: Mutex<[(release: Release, revision: Int?, at: Timestamp)]> = Mutex([])
 
@@ -29,19 +29,20 @@ final class HelmCommands: Sendable {
 
     func endPlan(in namespace: String) { planning.withLock { _ = $0.remove(namespace) } }
 
-    /// Helm deletes the oldest revisions of a full history before it writes the record that can be refused.
-    func note(pruned record: JSONValue, of release: Release, at now: Timestamp) {
+    /// Before it writes the record that can be refused, Helm deletes the oldest revisions of a full history, or with `--replace`
+    /// marks the uninstalled one as superseded.
+    func note(displaced record: JSONValue, of release: Release, at now: Timestamp) {
         let bytes: Int = record.bytes().count
-        pruned.withLock { all in
-            all = all.filter { now - $0.at < Self.prunedTime } + [(release, record, bytes, now)]
-            while all.reduce(0, { $0 + $1.bytes }) > Self.mostPrunedBytes { all.removeFirst() }
+        displaced.withLock { all in
+            all = all.filter { now - $0.at < Self.displacedTime } + [(release, record, bytes, now)]
+            while all.reduce(0, { $0 + $1.bytes }) > Self.mostDisplacedBytes { all.removeFirst() }
         }
     }
 
-    func takePruned(of release: Release, at now: Timestamp) -> [JSONValue] {
-        pruned.withLock { all in
+    func takeDisplaced(of release: Release, at now: Timestamp) -> [JSONValue] {
+        displaced.withLock { all in
             defer { all.removeAll { $0.release == release } }
-            return all.filter { $0.release == release && now - $0.at < Self.prunedTime }.map(\.record)
+            return all.filter { $0.release == release && now - $0.at < Self.displacedTime }.map(\.record)
         }
     }
 

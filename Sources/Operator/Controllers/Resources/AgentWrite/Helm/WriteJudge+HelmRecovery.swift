@@ -16,7 +16,7 @@ extension WriteJudge {
         let isPruned: Bool = write.write.verb == .delete && ["superseded", "failed"].contains(status)
         let isReplaced: Bool = write.review.earlierReleaseStatus == "uninstalled" && status == "superseded"
         if passes, isPruned || isReplaced, let record = write.review.oldObject {
-            commands.note(pruned: record, of: write.release, at: now)
+            commands.note(displaced: record, of: write.release, at: now)
         }
         // Helm also writes the last deployed revision again when an upgrade fails, which is no result.
         if passes, write.write.verb == .update, ["failed", "deployed"].contains(status),
@@ -28,17 +28,17 @@ extension WriteJudge {
         guard let command = write.helmCommand else { return [] }
         if !passes { commands.endRollback(of: write.release) }
         var lost: [String] = []
-        let pruned: [JSONValue] = commands.takePruned(of: write.release, at: now)
+        let displaced: [JSONValue] = commands.takeDisplaced(of: write.release, at: now)
         // Helm stops if this mark is refused, and the controller may not change a Secret to take it back.
         if !passes, command == .install,
-            pruned.contains(where: { $0[path: "metadata", "labels", "status"] == "uninstalled" })
+            displaced.contains(where: { $0[path: "metadata", "labels", "status"] == "uninstalled" })
         {
             return [
                 "However, Helm has marked the uninstalled revision as superseded, and will not install over it. Before you repeat the command, delete that history with: helm uninstall \(write.release.name) -n \(write.namespace) --no-hooks",
                 "To keep the history, use helm upgrade instead, which runs no install hooks.",
             ]
         }
-        for record in pruned where !passes && [.upgrade, .rollback].contains(command) {
+        for record in displaced where !passes && [.upgrade, .rollback].contains(command) {
             let name: JSONValue = record[path: "metadata", "name"] ?? ""
             var copy: JSONValue = record
             copy["metadata"] = ["name": name, "labels": record[path: "metadata", "labels"] ?? [:]]
