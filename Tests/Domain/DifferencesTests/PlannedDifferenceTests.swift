@@ -198,6 +198,21 @@ struct PlannedDifferenceTests {
         #expect(deleted == ["spec:", "volumeName: data"])
     }
 
+    @Test("an update shows an added probe without its defaults, but a default that replaces another value")
+    func addedDefaults() {
+        func pod(_ fields: JSONValue) -> JSONValue {
+            ["spec": ["containers": [fields.merging(patch: ["name": "main"])]]]
+        }
+        let probe: JSONValue = ["httpGet": ["path": "/", "port": 80], "periodSeconds": 10, "timeoutSeconds": 5]
+        let content = Comparison.of(
+            pod(["livenessProbe": ["failureThreshold": 9]]),
+            pod(["livenessProbe": ["failureThreshold": 3, "successThreshold": 1], "readinessProbe": probe]))
+        let defaults = ServerDefaults(for: .pod)
+        let text = LineWriter.lines(of: content.map { defaults.removed(fromPartsOf: $0) }).map(\.text).joined()
+        #expect(["port", "timeoutSeconds", "failureThreshold", "successThreshold"].allSatisfy(text.contains))
+        #expect(!text.contains("periodSeconds") && !text.contains("path"))
+    }
+
     @Test("a new object is shown exactly, in its order, from its task and its status")
     func randomNewObjects() throws {
         var random = SeededGenerator()

@@ -47,9 +47,11 @@ extension ChangeDifference {
     }
 
     private static func lines(ofWrite content: [Comparison], _ planned: PlannedChange) -> [Line] {
-        // In an update, a default that comes or goes can be the change itself.
-        guard planned.verb == .create || planned.verb == .delete else { return LineWriter.lines(of: content) }
-        return LineWriter.lines(of: content.map(ServerDefaults(for: planned.kind).removed))
+        let (defaults, isWhole) = (
+            ServerDefaults(for: planned.kind), planned.verb == .create || planned.verb == .delete
+        )
+        return LineWriter.lines(
+            of: content.map { isWhole ? defaults.removed(from: $0) : defaults.removed(fromPartsOf: $0) })
     }
 
     /// Without the empty lists and maps that every object has for the gate.

@@ -121,14 +121,37 @@ struct ServerDefaults {
         }
         for probe in ["liveness", "readiness", "startup"].map({ "\(path)/containers/\($0)Probe" }) {
             places[probe] = ["failureThreshold": 3, "periodSeconds": 10, "successThreshold": 1, "timeoutSeconds": 1]
-            places[probe + "/httpGet"] = ["scheme": "HTTP"]
+            places[probe + "/httpGet"] = ["path": "/", "scheme": "HTTP"]
+            places[probe + "/grpc"] = ["service": ""]
         }
+        places["\(path)/containers/env/valueFrom/fieldRef"] = ["apiVersion": "v1"]
+        places["\(path)/volumes/projected/sources/serviceAccountToken"] = ["expirationSeconds": 3_600]
         return places
     }
 
     /// A new or deleted object as its author would have written it.
     func removed(from content: Comparison) -> Comparison {
         Self.pruned(marked(in: isOfPod ? Self.withoutElements(content) ?? content : content))
+    }
+
+    /// An update, with each part that it adds or removes as a whole as its author would have written it. A single default that
+    /// comes or goes stays, because it can be the change itself.
+    func removed(fromPartsOf content: Comparison, at path: String = "") -> Comparison {
+        guard content.mark != .added, content.mark != .removed else {
+            let part: Comparison = marked(in: content, at: path)
+            return part.isDefault ? content : Self.pruned(part)
+        }
+        var result: Comparison = content
+        switch content.content {
+        case .leaf, .note: break
+        case .items(let items): result.content = .items(items.map { removed(fromPartsOf: $0, at: path) })
+        case .members(var members):
+            for (index, member) in members.enumerated() where !member.key.contains("/") {
+                members[index].value = removed(fromPartsOf: member.value, at: "\(path)/\(member.key)")
+            }
+            result.content = .members(members)
+        }
+        return result
     }
 
     /// Nil for a list that has no other elements.
