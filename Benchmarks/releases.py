@@ -69,13 +69,15 @@ def releases(program: str, folder: Path, port: int) -> None:
             head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: large}\nitems: ["
             large = json.dumps(record(stored[0] | {"manifest": head + "0," * (megabytes * 500_000) + "0]"}))
             command = ["kubectl", "create", "--dry-run=server", "-f-", "-n", agents[0].name]
-            command += ["--as", agents[0].name, "--as-group", "ai-agents"]
-            with ThreadPoolExecutor(4) as pool:
-                sent = [pool.submit(run, *command, text=large) for _ in range(40)]
-                beside = [agents[1].scale()]
-                while not all(answer.done() for answer in sent):
-                    beside.append(agents[1].scale())
-            report(f"beside {len([answer.result() for answer in sent])} records of {megabytes} MB", beside)
+            # Interlock does not see a person's records, so they show what kubectl and the API server alone take away.
+            for sender, identity in ("a person", []), ("an agent", ["--as", agents[0].name, "--as-group", "ai-agents"]):
+                with ThreadPoolExecutor(4) as pool:
+                    sent = [pool.submit(run, *command, *identity, text=large) for _ in range(40)]
+                    beside = [agents[1].scale()]
+                    while not all(answer.done() for answer in sent):
+                        beside.append(agents[1].scale())
+                count = len([answer.result() for answer in sent])
+                report(f"beside {count} records of {megabytes} MB from {sender}", beside)
         print(peak_memory(process))
         maps = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"map-{n}"}} for n in range(BURST)]
         chart, name = folder / agents[0].name, agents[0].name
