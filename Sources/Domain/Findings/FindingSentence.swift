@@ -77,7 +77,7 @@ package struct FindingSentence: Sendable {
         case .surgeExceedsGPUs(let found, let limit, let name):
             "through this change, an unfinished rollout or an autoscaler, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
         case .preemptsPods(let priorityClass, let pods):
-            "new pods \(priorityClass.isEmpty ? "whose priority Interlock cannot read" : "with the priority class \(priorityClass)") may find no room, and can then preempt up to \(NumberText.count(pods, "running pod")) of other workloads"
+            "new pods \(priorityClass.isEmpty ? "that name no priority class" : "with the priority class \(priorityClass)") may find no room, and can then preempt up to \(NumberText.count(pods, "running pod")) of other workloads"
         case .tooManyGPUs(let scope, let before, let found, let limit):
             "\(found) GPUs in \(scope) exceed \(set(limit)); before the change, the total is \(before)"
         case .jobHasTooManyGPUs(let target, let found, let limit): "\(found) GPUs of \(target) exceed \(set(limit))"

@@ -252,6 +252,28 @@ class PreemptionStory(RolloutStory):
             run("kubectl", "delete", "priorityclass", f"{self.name}-default")
         self.note = "no pod was preempted"
 
+    def negative_priority(self):
+        """Pods without a class outrank those with a negative one, of which only a placeholder may give way unasked."""
+        self.prepare_priorities()
+        low = f"{self.name}-low"
+        run("kubectl", "create", "priorityclass", low, "--value=-10")
+        try:
+            spare = self.ranked("Deployment", "spare", 1, "600Gi")
+            pod = spare["spec"]["template"]["spec"]
+            pod["priorityClassName"], pod["containers"][0]["image"] = low, "example.com/pause:3.10"
+            self.admin.create(spare)
+            until("the placeholder runs", lambda: self.status(spare).get("readyReplicas"))
+            chat = self.ranked_server("chat", 0, memory="800Gi")
+            patiently(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}))
+            until("it has taken the placeholder's room", lambda: self.status(chat).get("readyReplicas") == 2, 90)
+            self.admin.delete(spare)
+            self.admin.patch(chat, {"spec": {"replicas": 1}})
+            self.ranked_server("db", 0, low, memory="600Gi")
+            self.refused(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}), "preempt up to 1")
+        finally:
+            run("kubectl", "delete", "priorityclass", low)
+        self.note = "only the placeholder was preempted"
+
     def terminating_room(self):
         """The scheduler does not wait for the room of a terminating pod with the same priority."""
         self.prepare_priorities()

@@ -31,6 +31,8 @@ package struct NodeLoads: Sendable {
         let workload: WorkloadID?
         let priority: Int64
         let isTerminating: Bool
+        /// It has a negative priority and runs nothing, so it only keeps room free for other pods.
+        let isPlaceholder: Bool
         /// As `key=value,…`, which takes a fraction of the memory of a dictionary.
         private let packedLabels: String
         /// The terms of its required anti-affinity.
@@ -43,8 +45,17 @@ package struct NodeLoads: Sendable {
             workload = owner?.withoutReplicaSet
             priority = pod.integer(at: "spec", "priority") ?? 0
             isTerminating = pod.string(at: "metadata", "deletionTimestamp") != nil
+            isPlaceholder =
+                priority < 0
+                && pod["spec"]?["containers"]?.elements?.allSatisfy { Self.isPause($0.string(at: "image") ?? "") }
+                    == true
             avoided = PodDemand.terms(of: pod["spec"]?["affinity"]?["podAntiAffinity"]?.value)
             packedLabels = (pod["metadata"]?["labels"]?.value).texts.map { "\($0)=\($1)" }.joined(separator: ",")
+        }
+
+        /// The image of Kubernetes that only waits, from any registry and in variants such as `pause-amd64`.
+        private static func isPause(_ image: String) -> Bool {
+            image.split(separator: "/").last?.prefix { !":@-".contains($0) } == "pause"
         }
 
         /// Whether the anti-affinity of either forbids that they share a node.
@@ -79,6 +90,9 @@ package struct NodeLoads: Sendable {
     var arrivals: [Arrival] = []
     /// Counts the changes of `arrivals`, after which an earlier verdict cannot be reused.
     var admissions: Int = 0
+
+    /// Those with pods on a node.
+    var workloads: [(WorkloadID, String)] { members.flatMap { namespace, all in all.keys.map { ($0, namespace) } } }
 
     func pods(of workload: WorkloadID?, in namespace: String) -> [ObjectKey: Occupant] {
         guard let workload else { return [:] }

@@ -86,9 +86,10 @@ final class WorkloadChange: Sendable {
             || Self.takesMoreGPUNodes(from: old, to: new, in: request.namespace, pools, context.prices)
         self.mayGrow = mayGrow
         let id = WorkloadID(change.kind, change.target)
-        if new?.podSets.contains(where: { context.priority(of: $0, of: id, in: request.namespace).outranksWork })
-            == true
-        {
+        let priorities: [PodPriority] = (new?.podSets ?? []).map {
+            context.priority(of: $0, of: id, in: request.namespace)
+        }
+        if priorities.contains(where: context.commitments.nodeLoads.classes.outranksOthers) {
             let whole = Self.shapes(of: changes, context.policies.workloadKinds, withAllRequests: true)
             rankedPods = whole.after?.rankedPods(beyond: whole.before, through: change, of: request, in: context) ?? []
         } else {

@@ -13,7 +13,9 @@ extension RankedPods {
         in namespace: String, _ context: GateContext
     ) {
         priority = context.priority(of: set, of: workload, in: namespace)
-        guard priority.outranksWork, let needed = set.demand else { return nil }
+        guard context.commitments.nodeLoads.classes.outranksOthers(priority), let needed = set.demand else {
+            return nil
+        }
         (self.workload, demand, selection) = (workload, needed, selecting ?? set.placement.selection)
         (self.labels, self.namespace) = (labels, namespace)
         // The claims of a StatefulSet's pod may exist, and be bound to a zone or a node.

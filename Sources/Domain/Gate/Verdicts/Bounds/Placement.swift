@@ -29,17 +29,20 @@ struct Placement {
             name, offer in
             keys.map { $0 == NodeLabels.hostname ? name : offer.labels[$0] }
         }
-        return domains.values.reduce(0) { $0 + victims(ofSet: index, on: $1) }
-    }
-
-    private func victims(ofSet index: Int, on nodes: [(key: String, value: NodeLoads.Offer)]) -> Int {
-        let pods: RankedPods = starting[index]
         // Pods that avoid each other need a node each, and a pod of another set can keep them off a whole node.
         let perNode: Int = pods.avoids(pods.labels, in: pods.namespace) ? 1 : pods.count
         let sizes: [Int?] = starting.map { rival in
             pods.avoids(rival.labels, in: rival.namespace) || rival.avoids(pods.labels, in: pods.namespace)
                 ? nil : pods.demand.places(takenBy: rival.demand)
         }
+        return domains.values.reduce(0) { $0 + victims(ofSet: index, on: $1, perNode: perNode, sizes: sizes) }
+    }
+
+    /// - Parameter sizes: for each starting set, the places that one of its pods takes; nil if it takes the whole node.
+    private func victims(
+        ofSet index: Int, on nodes: [(key: String, value: NodeLoads.Offer)], perNode: Int, sizes: [Int?]
+    ) -> Int {
+        let pods: RankedPods = starting[index]
         // With so many places, the other nodes need no visit, wherever the other sets go.
         let enough: Int = starting.indices.reduce(0) {
             $0 + starting[$1].count * ($1 == index ? 1 : sizes[$1] ?? perNode)
@@ -79,11 +82,12 @@ private struct NodeRoom {
     let victims: Int
 
     init(_ offer: NodeLoads.Offer, _ occupants: [ObjectKey: NodeLoads.Occupant], for pods: RankedPods) {
-        // A negative priority marks pods that exist to give way. The scheduler does not wait for other terminating pods.
-        let holders: [NodeLoads.Occupant] = occupants.values.filter { $0.priority >= 0 }
-        let repelling: [NodeLoads.Occupant] = occupants.filter { $1.repels(pods, from: $0.namespace) }.values.filter {
-            $0.priority >= 0
+        // Terminating pods hold their room too, because the scheduler does not wait for them.
+        let held: [(pod: NodeLoads.Occupant, repels: Bool)] = occupants.compactMap { key, pod in
+            pod.isPlaceholder && pod.priority < pods.priority.value ? nil : (pod, pod.repels(pods, from: key.namespace))
         }
+        let holders: [NodeLoads.Occupant] = held.map(\.pod)
+        let repelling: [NodeLoads.Occupant] = held.filter(\.repels).map(\.pod)
         let lower: [NodeLoads.Occupant] = holders.filter { $0.priority < pods.priority.value }
         let requests: [String: Int] = pods.demand.resources
         var free: [String: Int] = offer.resources
@@ -96,9 +100,9 @@ private struct NodeRoom {
             lacking.allSatisfy { name, amount in
                 lower.reduce(free[name] ?? 0) { $0 + ($1.resources[name] ?? 0) } >= amount
             } && !repelling.contains { $0.priority >= pods.priority.value && !$0.isTerminating }
-        let inTheWay: Int = occupants.count { key, pod in
-            pod.priority >= 0 && pod.priority < pods.priority.value && !pod.isTerminating
-                && (pods.demand.hasHostPort || pod.repels(pods, from: key.namespace)
+        let inTheWay: Int = held.count { pod, repels in
+            pod.priority < pods.priority.value && !pod.isTerminating
+                && (pods.demand.hasHostPort || repels
                     || pod.resources.keys.contains { lacking[$0] != nil })
         }
         (places, victims) = (fitting, makesRoom ? inTheWay : 0)
