@@ -18,10 +18,12 @@ extension TaskChange {
         return content.map(storable)
     }
 
-    /// The path of a field that the change sets to null, and that would stay or only become empty or zero; nil if there is none.
+    /// The path of a field that the change sets to null or to an empty list, and that would stay or only become empty or zero; nil if there is none.
     func failedRemoval(from live: JSONValue?, leaving result: JSONValue) -> String? {
         func search(_ wanted: JSONValue, _ old: JSONValue?, _ new: JSONValue?, at path: String) -> String? {
             guard let old, let new, ![[:], [], "", .null].contains(old) else { return nil }
+            // A list whose elements have keys is merged, so an empty one removes only what tasks have added.
+            if wanted == [] { return new.arrayValue?.isEmpty == false ? path : nil }
             if wanted.isNull {
                 // Any other value gets its default, which can be the value that it had.
                 let isCollection: Bool = old.objectValue != nil || old.arrayValue != nil

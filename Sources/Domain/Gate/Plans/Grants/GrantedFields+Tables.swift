@@ -22,7 +22,7 @@ extension GrantedFields {
             lifecycle/*/exec/command/* lifecycle/*/sleep/seconds lifecycle/*/httpGet/path lifecycle/*/httpGet/port
             lifecycle/*/httpGet/scheme lifecycle/stopSignal env/*/valueFrom/secretKeyRef/* envFrom/*/secretRef/* resources/claims/**
             """),
-        HarmlessField("grpc/* httpGet/httpHeaders/** terminationGracePeriodSeconds").below(
+        HarmlessField("httpGet/httpHeaders/** terminationGracePeriodSeconds").below(
             "livenessProbe", "readinessProbe", "startupProbe"),
         HarmlessField("hugepages-* vpc.amazonaws.com~1efa rdma~1*").below("resources/limits", "resources/requests"),
         HarmlessField("securityContext/procMount", is: "Default"),

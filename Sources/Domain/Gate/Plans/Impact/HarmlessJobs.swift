@@ -94,8 +94,8 @@ enum HarmlessJobs {
     /// `host` is not allowed, because the kubelet would send the probe to that host.
     static let probes = HarmlessField(
         """
-        exec/command/* httpGet/path httpGet/port httpGet/scheme tcpSocket/port failureThreshold initialDelaySeconds
-        periodSeconds successThreshold timeoutSeconds
+        exec/command/* httpGet/path httpGet/port httpGet/scheme tcpSocket/port grpc/port grpc/service
+        failureThreshold initialDelaySeconds periodSeconds successThreshold timeoutSeconds
         """
     ).below("livenessProbe", "readinessProbe", "startupProbe")
 
