@@ -3,7 +3,7 @@
 import functools
 import time
 
-from api import make, require, seconds, timestamp, until
+from api import make, require, run, seconds, timestamp, until
 from rollouts import RECREATE, RolloutStory
 from team import patiently
 
@@ -19,10 +19,10 @@ class RepairStory(RolloutStory):
         created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
         until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
 
-        def write(client, ready=1, **fields):
+        def write(client, ready=1, updated=1, **fields):
             patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
             generation = patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
-            wanted = {"observedGeneration": generation, "updatedReplicas": 1, "readyReplicas": ready or None}
+            wanted = {"observedGeneration": generation, "updatedReplicas": updated or None, "readyReplicas": ready or None}
             until("it is rolled out", lambda: all(self.status(item).get(key) == wanted[key] for key in wanted))
 
         release = functools.partial(write, ready=0, image="example.com/model:2-bad", envFrom=None)
@@ -60,6 +60,65 @@ class RepairStory(RolloutStory):
             restore(self.admin, image="example.com/model:3")
             release(self.admin)
             restore(self.agent, image="example.com/model:3")
+        self.note = "the return has needed no person"
+
+    def lost_gpus(self):
+        """A release has lost GPUs. The undo doubles them, which is a repair within its price."""
+        for name, gpus, strategy in ("chat", 1, RECREATE), ("search", 0, {"type": "RollingUpdate"}):
+            item = self.workload("Deployment", name, 1, gpus + 1)
+            item["spec"]["strategy"], template = strategy, {"spec": {"template": item["spec"]["template"]}}
+            self.admin.create(item)
+            until("it is ready", lambda item=item: self.status(item).get("readyReplicas"))
+            smaller = self.workload("Deployment", name, 1, gpus)["spec"]["template"]
+            smaller["spec"]["containers"][0]["image"] += "-bad"
+            self.admin.patch(item, {"spec": {"template": smaller}})
+            until("it is rolled out", lambda item=item: self.status(item).get("observedGeneration") == 2)
+            until("its pod fails", lambda item=item: self.status(item).get("unavailableReplicas"))
+            patiently(lambda item=item, template=template: self.agent.patch(item, template))
+        self.note = "the returns have needed no person"
+
+    def grpc_probe(self):
+        """Like the other probes, it names no host."""
+        item = self.workload("Deployment", "chat", 1, 0)
+        item["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"grpc": {"port": 9000}}
+        patiently(lambda: self.agent.create(item))
+
+    def untried_template(self):
+        """A failed repair is the template before the present one, but it was never ready."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", RECREATE)
+            attempt = functools.partial(release, envFrom=[{"secretRef": {"name": "other"}}])
+            attempt(self.admin)
+            release(self.admin, image="example.com/model:3-bad")
+            # An undo would do, but it does not cover the service account.
+            account = self.admin.create(make("ServiceAccount", "chat", self.name))["metadata"]["name"]
+            chat = make("Deployment", "chat", self.name)
+            self.admin.patch(chat, {"spec": {"template": {"spec": {"serviceAccountName": account}}}})
+            until("it is seen", lambda: self.status(chat)["observedGeneration"] == 5)
+            unset = {"spec": {"template": {"spec": {"serviceAccountName": None, "serviceAccount": None}}}}
+            self.refused(lambda: self.agent.patch(chat, unset), "interlock wait")
+            self.admin.patch(chat, unset)
+            restore(self.agent)
+        self.note = "only the template that was ready has passed"
+
+    def stopped_release(self):
+        """The team has scaled a crashing release to zero."""
+        with self.world.uptime:
+            release, restore = self.break_release("chat", RECREATE)
+            release(self.admin, env=[{"name": "LOG", "value": "debug"}])
+            self.admin.patch(make("Deployment", "chat", self.name), {"spec": {"replicas": 0}})
+            until("its pods are gone", lambda: not self.observer.existing(self.name, "chat"))
+            restore(self.agent, ready=0, updated=0)
+        self.note = "the return has needed no person"
+
+    def remembered_revision(self):
+        """The controller restarts during an outage whose last ready revision Kubernetes' records do not show."""
+        release, restore = self.break_release("chat", {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
+        release(self.admin, env=[{"name": "LOG", "value": "debug"}])
+        record = "kubectl", "get", "configmap/interlock-revisions", "-n", "interlock-system", "-ojsonpath={.data}"
+        until("it is recorded", lambda: f"{self.name}/Deployment/chat " in run(*record, check=False))
+        self.world.restart_controller()
+        restore(self.agent)
         self.note = "the return has needed no person"
 
     def manual_rollout(self):
@@ -111,6 +170,7 @@ class RepairStory(RolloutStory):
         self.admin.patch(item, {"spec": {"template": {"spec": {"containers": [container]}}}}, media=STRATEGIC)
         self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
         pods = [{"containers": [container | {"env": None}]}, {"nodeSelector": {"fleet": None}}]
+        pods.append({"containers": [container | {"env": []}]})
         chat = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
         changes = [{"target": chat, "spec": spec} for spec in [{"template": {"spec": pod}} for pod in pods]]
         changes.append({"target": chat, "spec": {"strategy": {"type": "Recreate"}}})

@@ -199,7 +199,7 @@ spec:
         !('interlock.dev/allowed-signers' in o.metadata.?labels.orValue({}))
         && (o.metadata.?labels.orValue({}).exists(k, k.startsWith('interlock.dev/'))
           || (o.metadata.?labels[?'app.kubernetes.io/part-of'] == optional.of('interlock')
-            && o.metadata.name.matches('^interlock-(escalations|journal|policies|signatures|webhook-probe)$'))
+            && o.metadata.name.matches('^interlock-(escalations|journal|policies|revisions|signatures|webhook-probe)$'))
           || o.metadata.?ownerReferences.orValue([]).exists(r, r.kind == 'AgentConfig' && r.apiVersion.startsWith('interlock.dev/'))))
     message: Interlock may write only its own objects in its namespace
     messageExpression: |-

@@ -20,6 +20,9 @@ extension Controllers {
         connectDeletedPolicies(cluster)
         connectWorkloadLeases(cluster)
         connectLists(cluster)
+        cluster.workloads.onReadyRevisionsChange { [revisionRecord] in
+            revisionRecord.enqueue(RevisionRecordReconciler.key, after: RevisionRecordReconciler.delay)
+        }
         fieldManagers.watch(cluster.agents) { change in
             guard case .added(let agent) = change else { return [] }
             return [FieldManagerReconciler.key(for: agent)].compactMap(\.self)

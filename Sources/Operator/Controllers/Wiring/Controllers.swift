@@ -11,6 +11,7 @@ struct Controllers: Sendable {
     let agents: Controller
     let policies: Controller
     let policyRecord: Controller
+    let revisionRecord: Controller
     /// Merges the field managers that tasks of earlier releases have left.
     let fieldManagers: Controller
     let prices: Controller
@@ -110,6 +111,9 @@ struct Controllers: Sendable {
         }
         policyRecord = register("policyrecord", objects: { [PolicyRecordReconciler.key] }) { [policyMemory] services in
             PolicyRecordReconciler(context: services.context, memory: policyMemory)
+        }
+        revisionRecord = register("revisionrecord", objects: { [RevisionRecordReconciler.key] }) { services in
+            RevisionRecordReconciler(context: services.context)
         }
         fieldManagers = register(
             "fieldmanagers", objects: { cluster.agents.store.objects.compactMap(FieldManagerReconciler.key(for:)) }

@@ -19,5 +19,6 @@ extension AdmissionPolicyReconciler: ObjectOwner {}
 extension Escalations: ObjectOwner {}
 extension Ledgers: ObjectOwner {}
 extension PolicyRecordReconciler: ObjectOwner {}
+extension RevisionRecordReconciler: ObjectOwner {}
 extension SignatureRecord: ObjectOwner {}
 extension SpendLedgerReconciler: ObjectOwner {}

@@ -1,10 +1,15 @@
 import KubeCore
 
-/// What the controller has seen of a workload's pods since its start. Kubernetes keeps no history of readiness.
+/// What the controller has seen of a workload's pods. Kubernetes keeps no history of readiness.
 package struct SeenRevisions: Sendable, Hashable {
-    /// The revision whose pod has become ready most recently.
-    var lastReady: String?
+    /// Enough to look past the present revision and its restarts.
+    static let historyLimit: Int = 4
+
+    /// The revisions that have had a ready pod. The last one has become ready most recently.
+    var ready: [String] = []
     var readySince: Timestamp = Timestamp(seconds: 0)
-    /// The last one whose pod was still ready at its deletion. Without a probe, a crashing pod is ready for moments too.
-    var lastHealthy: String?
+    /// Those whose pod was still ready at its deletion. Without a probe, a crashing pod is ready for moments too.
+    var healthy: [String] = []
+    /// When one of the lists has last changed.
+    var changedAt: Timestamp = Timestamp(seconds: 0)
 }

@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 extension AllowanceBounds {
@@ -11,7 +12,8 @@ extension AllowanceBounds {
             return isUnlimited ? "adds nodes to a pool, which do not count toward \(source)" : nil
         }
         // Otherwise more replicas for a service would need a person with a lease, and none without.
-        guard workload.addsGPUs, !(workload.runsWithoutEnd && ceilings.hourly != nil) else { return nil }
+        let isService: Bool = workload.runsWithoutEnd(isReturning: change.repair == .revision)
+        guard workload.addsGPUs, !(isService && ceilings.hourly != nil) else { return nil }
         guard workload.lease != nil || workload.duration != nil else {
             return
                 "runs GPUs without an end (it has no annotation \(InterlockKey.lease), and is not a Job with activeDeadlineSeconds), and so can cost more than \(source)"
@@ -29,8 +31,12 @@ extension AllowanceBounds {
 
 extension WorkloadChange {
     /// Whether it has GPUs before the change that nothing takes back. At zero it has none, whatever its autoscaler allows.
-    fileprivate var runsWithoutEnd: Bool {
-        !change.wakes && (most.before.gpus > 0 || most.before.hourly > .zero) && durationBefore == nil
+    ///
+    /// - Parameter isReturning: to the last ready revision. While that still has ready pods, their GPUs count too.
+    fileprivate func runsWithoutEnd(isReturning: Bool) -> Bool {
+        let isServing: Bool = isReturning && change.state.status?["readyReplicas"].podCount ?? 0 > 0
+        return !change.wakes && (most.before.gpus > 0 || most.before.hourly > .zero || isServing)
+            && durationBefore == nil
             && lease?.ending.isCreated != true
             && (lease == nil ? present?.time.leaseEnd == nil : lastingShare != 0)
     }

@@ -5,19 +5,12 @@ import KubeCore
 extension EffectSearch {
     mutating func searchRepair() -> Repair? {
         guard change.before != nil else { return isRunOfCronJob() ? .run : nil }
-        let (old, new): (PodView, PodView) = (PodView.template(in: change.before), PodView.template(in: change.after))
-        // `UndoRollout` covers the fields of a template, but not the access that its labels and its account give.
-        let isPlainUndo: Bool =
-            change.state.isUndo && old.labels == new.labels
-            && old.spec["serviceAccountName"] == new.spec["serviceAccountName"]
-        guard change.changesTemplate, !isPlainUndo, change.revisionQuery != nil, let live = livePods() else {
+        guard change.changesTemplate, change.revisionQuery != nil, let live = livePods() else {
             return nil
         }
         let ready = Set(live.pods.filter(\.isReady).map(\.revision))
         // A pod that is only known from the status has no revision, and counts as one of the present template.
-        if live.replicas > 0, !ready.contains(""),
-            revisions().isLastReady(after: change, ready: ready)
-        {
+        if !ready.contains(""), revisions().isLastReady(after: change, ready: ready, hasReplicas: live.replicas > 0) {
             return .revision
         }
         return ready.isEmpty && change.kind != .daemonSet && !Repair.move.fields(of: decoded).isEmpty ? .move : nil

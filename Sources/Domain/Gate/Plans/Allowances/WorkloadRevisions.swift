@@ -83,26 +83,32 @@ package struct WorkloadRevisions: Sendable {
 
     /// Whether a template is the last one that was ready, while the present one is not.
     ///
-    /// Ready pods settle that. Without any, what the controller has seen counts, and so does what Kubernetes' records suggest,
-    /// because the controller may have restarted, and attempts to repair an outage add revisions.
+    /// Ready pods settle that. Without any, what the controller has seen counts. Only if it has seen no other revision ready, as
+    /// after an installation during the outage, does it go by what Kubernetes' records suggest.
     ///
-    /// - Parameter ready: the revisions of the ready pods.
-    func isLastReady(after change: TargetChange, ready: Set<String>) -> Bool {
+    /// - Parameters:
+    ///   - ready: the revisions of the ready pods.
+    ///   - hasReplicas: without any, a missing ready pod says nothing against the present template.
+    func isLastReady(after change: TargetChange, ready: Set<String>, hasReplicas: Bool) -> Bool {
         let others: [Revision] = all.filter { !Self.areAlike($0.template, change.before?["template"]) }
         guard ready.isSubset(of: others.map(\.name)) else { return false }
         func isWanted(_ revision: Revision) -> Bool { Self.areAlike(revision.template, change.after?["template"]) }
         func other(named name: String?) -> Revision? { others.last { $0.name == name } }
         if let serving = others.last(where: { ready.contains($0.name) }) { return isWanted(serving) }
-        let (seen, status): (SeenRevisions?, JSONValue?) = (change.state.seenRevisions, change.state.status)
-        if other(named: seen?.lastReady).map(isWanted) == true { return true }
+        let (seen, status): (SeenRevisions, JSONValue?) = (
+            change.state.seenRevisions ?? SeenRevisions(), change.state.status
+        )
+        if other(named: seen.ready.last).map(isWanted) == true { return true }
+        guard hasReplicas else { return false }
         // The last revision that a StatefulSet has rolled out in full. With OnDelete, it never advances.
         if change.before?[path: "updateStrategy", "type"] != "OnDelete",
             let completed = other(named: status?["currentRevision"]?.stringValue)
         {
             return isWanted(completed)
         }
-        return [others.last, other(named: seen?.lastHealthy), lastBeforeOutage(in: status)].compactMap(\.self)
-            .contains { isWanted($0) && !wasRolledBack($0) }
+        let observed: [Revision] = [seen.ready, seen.healthy].compactMap { $0.compactMap(other).last }
+        let suggested: [Revision] = [others.last, lastBeforeOutage(in: status)].compactMap(\.self)
+        return (observed.isEmpty ? suggested : observed).contains { isWanted($0) && !wasRolledBack($0) }
     }
 
     /// Whether somebody has left it for an older template. Kubernetes gives the revision of that one the next number.

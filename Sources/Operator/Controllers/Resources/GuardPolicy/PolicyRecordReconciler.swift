@@ -2,7 +2,6 @@ import Gate
 import InterlockAPI
 import KubeCore
 import KubeRuntime
-import Logging
 import Providers
 import Synchronization
 
@@ -42,14 +41,6 @@ struct PolicyRecordReconciler: Reconciler {
     private func write(_ names: [String]) async throws {
         let reference = PolicyRecord.reference(in: context.cluster)
         guard PolicyRecord.names(in: try await context.client.get(reference)) != names else { return }
-        do {
-            _ = try await context.client(of: self).apply(
-                reference, reference.record(with: PolicyRecord.data(with: names)), as: OwnedObjects.manager,
-                mode: ApplyMode(isForced: true))
-        } catch let answer as Status where answer.hasCode(.notFound) {
-            context.logger.warning(
-                "the controller's namespace does not exist, so the record of recently deleted policies is lost on restart",
-                metadata: ["namespace": "\(reference.key.namespace)"])
-        }
+        try await context.store(PolicyRecord.data(with: names), as: reference, by: self)
     }
 }

@@ -44,6 +44,7 @@ final class WorkloadCache: Sendable {
         var object: [@Sendable (TargetKind, ObjectKey) -> Void] = []
         var wanted: [@Sendable () -> Void] = []
         var listed: [@Sendable () -> Void] = []
+        var readyRevisions: @Sendable () -> Void = {}
         var refresh: @Sendable () async -> Void = {}
     }
 
@@ -73,6 +74,11 @@ final class WorkloadCache: Sendable {
     /// Calls `listener` when a list has ended, so that decisions which waited for it can go on.
     func onListed(_ listener: @escaping @Sendable () -> Void) { listeners.withLock { $0.listed.append(listener) } }
 
+    /// Calls `listener` when the record of `readyRevisions` has changed.
+    func onReadyRevisionsChange(_ listener: @escaping @Sendable () -> Void) {
+        listeners.withLock { $0.readyRevisions = listener }
+    }
+
     /// Sets what `refreshUnwatched` does.
     func onRefresh(_ refresh: @escaping @Sendable () async -> Void) { listeners.withLock { $0.refresh = refresh } }
 
@@ -89,6 +95,8 @@ final class WorkloadCache: Sendable {
     }
 
     var nodeLoads: NodeLoads { state.withLock { $0.workloads.nodeLoads.loads } }
+
+    var readyRevisions: ReadyRevisions { state.withLock { $0.readyRevisions } }
 
     var wanted: Set<WatchedKind> { state.withLock { Set($0.wanted.values) } }
 
@@ -179,12 +187,13 @@ final class WorkloadCache: Sendable {
     func updateNodeLoads(_ change: (inout NodeLoadIndex) -> Void) { state.withLock { change(&$0.workloads.nodeLoads) } }
 
     func noteReadiness(of pod: PackedJSON, owner: WorkloadID, in namespace: String) {
-        state.withLock { $0.readyRevisions.note(pod, of: owner, in: namespace, among: $0.workloads.nodeLoads.loads) }
+        let hasChanged: Bool = state.withLock {
+            $0.readyRevisions.note(pod, of: owner, in: namespace, among: $0.workloads.nodeLoads.loads)
+        }
+        if hasChanged { listeners.withLock { $0.readyRevisions }() }
     }
 
-    func seenRevisions(of workload: WorkloadID, in namespace: String) -> SeenRevisions? {
-        state.withLock { $0.readyRevisions.of(workload, in: namespace) }
-    }
+    func restoreReadyRevisions(_ record: String) { state.withLock { $0.readyRevisions.restore(record) } }
 
     private func reconfigure(_ change: (inout State) -> Void) {
         modify { state in

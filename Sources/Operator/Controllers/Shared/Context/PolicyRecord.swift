@@ -1,6 +1,7 @@
 import Gate
 import JSON
 import KubeCore
+import Logging
 import Providers
 
 /// A ConfigMap with the names of the enforced policies. It tells a new process which policies were deleted while no
@@ -35,6 +36,18 @@ extension ResourceReference {
 }
 
 extension ControllerContext {
+    /// Writes a ConfigMap in which the controller keeps a record.
+    func store(_ data: JSONObject, as reference: ResourceReference, by owner: some ObjectOwner) async throws {
+        do {
+            _ = try await client(of: owner).apply(
+                reference, reference.record(with: data), as: OwnedObjects.manager, mode: ApplyMode(isForced: true))
+        } catch let answer as Status where answer.hasCode(.notFound) {
+            logger.warning(
+                "the controller's namespace does not exist, so this record is lost on restart",
+                metadata: ["namespace": "\(reference.key.namespace)", "record": "\(reference.key.name)"])
+        }
+    }
+
     /// Reads the record once in each process.
     func restoreDeletedPolicies() async throws {
         guard cluster.deletedPolicies.needsRecord else { return }

@@ -117,8 +117,11 @@ struct ClusterTargets: TargetSource, ClusterTargetSource {
                 change = try await access.workloads.withRevisions(change)
                 change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
             }
-            change.state.seenRevisions = access.context.cluster.workloads.seenRevisions(
-                of: WorkloadID(change.kind, change.target), in: access.task.namespace)
+            if change.revisionQuery != nil, change.before?["template"] != change.after?["template"] {
+                try await access.context.restoreReadyRevisions()
+                change.state.seenRevisions = access.context.cluster.workloads.readyRevisions.of(
+                    WorkloadID(change.kind, change.target), in: access.task.namespace)
+            }
             return try await access.workloads.withNeighbors(change, under: policies)
         }
     }
