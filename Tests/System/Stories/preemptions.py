@@ -266,10 +266,14 @@ class PreemptionStory(RolloutStory):
             chat = self.ranked_server("chat", 0, memory="800Gi")
             patiently(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}))
             until("it has taken the placeholder's room", lambda: self.status(chat).get("readyReplicas") == 2, 90)
-            self.admin.delete(spare)
             self.admin.patch(chat, {"spec": {"replicas": 1}})
-            self.ranked_server("db", 0, low, memory="600Gi")
-            self.refused(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}), "preempt up to 1")
+            until("the placeholder is back", lambda: self.status(spare).get("readyReplicas"), 90)
+            # Without the placeholder there would be room, but the scheduler stops the younger of two equal pods.
+            self.ranked_server("db", 0, low, memory="400Gi")
+            self.refused(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}), "preempt up to 2")
+            self.admin.delete(spare)
+            self.ranked_server("batch", 0, low, memory="400Gi")
+            self.refused(lambda: self.agent.patch(chat, {"spec": {"replicas": 2}}), "preempt up to 2")
         finally:
             run("kubectl", "delete", "priorityclass", low)
         self.note = "only the placeholder was preempted"

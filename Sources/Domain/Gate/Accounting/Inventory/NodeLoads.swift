@@ -32,7 +32,7 @@ package struct NodeLoads: Sendable {
         let priority: Int64
         let isTerminating: Bool
         /// It has a negative priority and runs nothing, so it only keeps room free for other pods.
-        let isPlaceholder: Bool
+        fileprivate let isPlaceholder: Bool
         /// As `key=value,…`, which takes a fraction of the memory of a dictionary.
         private let packedLabels: String
         /// The terms of its required anti-affinity.
@@ -86,10 +86,16 @@ package struct NodeLoads: Sendable {
     var occupants: [String: [ObjectKey: Occupant]] = [:]
     /// The node of each pod, by the namespace, the workload and the name of the pod. A bare pod is its own workload.
     fileprivate var members: [String: [WorkloadID: [String: String]]] = [:]
+    /// For each negative priority, the number of its pods that are no placeholders.
+    fileprivate var lowWork: [Int64: Int] = [:]
     package var classes: PriorityClasses = PriorityClasses()
     var arrivals: [Arrival] = []
     /// Counts the changes of `arrivals`, after which an earlier verdict cannot be reused.
     var admissions: Int = 0
+
+    /// Whether nothing is lost if a pod is preempted. The scheduler stops the lowest pods first, and the replacement of a
+    /// placeholder can preempt others, so it must rank below all work.
+    func isExpendable(_ pod: Occupant) -> Bool { pod.isPlaceholder && lowWork.keys.allSatisfy { pod.priority < $0 } }
 
     /// Those with pods on a node.
     var workloads: [(WorkloadID, String)] { members.flatMap { namespace, all in all.keys.map { ($0, namespace) } } }
@@ -143,6 +149,10 @@ package struct NodeLoadIndex: Sendable {
     }
 
     private mutating func set(node: String?, of pod: NodeLoads.Occupant, _ key: ObjectKey) {
+        if pod.priority < 0, !pod.isPlaceholder {
+            let count: Int = loads.lowWork[pod.priority, default: 0] + (node == nil ? -1 : 1)
+            loads.lowWork[pod.priority] = count > 0 ? count : nil
+        }
         let workload: WorkloadID = pod.workload ?? WorkloadID(.pod, key.name)
         loads.members[key.namespace, default: [:]][workload, default: [:]][key.name] = node
         guard loads.members[key.namespace]?[workload]?.isEmpty == true else { return }

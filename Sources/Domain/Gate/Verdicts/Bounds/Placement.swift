@@ -2,6 +2,9 @@ import KubeCore
 
 /// Whether the scheduler can place new pods without stopping others, in whichever order and on whichever nodes it does that.
 struct Placement {
+    /// In a larger set of nodes, the scheduler compares the victims of only a sample, which can lack the placeholders.
+    private static let comparedNodes: Int = 100
+
     private let loads: NodeLoads
     private let starting: [RankedPods]
 
@@ -51,7 +54,9 @@ struct Placement {
         // For each other set, the most places that one of its pods can take away.
         var taken: [Int: Int] = [:]
         for (name, offer) in nodes {
-            let room = NodeRoom(offer, loads.occupants[name] ?? [:], for: pods)
+            let room = NodeRoom(
+                offer, loads.occupants[name] ?? [:], for: pods, isExpendable: loads.isExpendable,
+                usingPlaceholders: nodes.count <= Self.comparedNodes)
             let usable: Int = sizes.contains(nil) ? min(room.places, perNode) : room.places
             var left: Int = room.places
             for (other, rival) in starting.enumerated() where other != index && offer.suits(rival, named: name) {
@@ -81,10 +86,14 @@ private struct NodeRoom {
     /// The running pods that can be in the way of one more. The scheduler stops none if even all of them would not make room.
     let victims: Int
 
-    init(_ offer: NodeLoads.Offer, _ occupants: [ObjectKey: NodeLoads.Occupant], for pods: RankedPods) {
+    init(
+        _ offer: NodeLoads.Offer, _ occupants: [ObjectKey: NodeLoads.Occupant], for pods: RankedPods,
+        isExpendable: (NodeLoads.Occupant) -> Bool, usingPlaceholders: Bool
+    ) {
         // Terminating pods hold their room too, because the scheduler does not wait for them.
         let held: [(pod: NodeLoads.Occupant, repels: Bool)] = occupants.compactMap { key, pod in
-            pod.isPlaceholder && pod.priority < pods.priority.value ? nil : (pod, pod.repels(pods, from: key.namespace))
+            usingPlaceholders && isExpendable(pod) && pod.priority < pods.priority.value
+                ? nil : (pod, pod.repels(pods, from: key.namespace))
         }
         let holders: [NodeLoads.Occupant] = held.map(\.pod)
         let repelling: [NodeLoads.Occupant] = held.filter(\.repels).map(\.pod)
@@ -101,7 +110,7 @@ private struct NodeRoom {
                 lower.reduce(free[name] ?? 0) { $0 + ($1.resources[name] ?? 0) } >= amount
             } && !repelling.contains { $0.priority >= pods.priority.value && !$0.isTerminating }
         let inTheWay: Int = held.count { pod, repels in
-            pod.priority < pods.priority.value && !pod.isTerminating
+            pod.priority < pods.priority.value && !pod.isTerminating && !isExpendable(pod)
                 && (pods.demand.hasHostPort || repels
                     || pod.resources.keys.contains { lacking[$0] != nil })
         }
