@@ -11,13 +11,13 @@ STRATEGIC = "strategic-merge-patch+json"
 
 
 class RepairStory(RolloutStory):
-    def break_release(self, name, strategy):
+    def break_release(self, name, strategy, served=5):
         """A release without the Secret takes a server down. Returns functions that write it and its predecessor."""
         item = self.workload("Deployment", name, 1, 0)
         item["spec"]["strategy"], container = strategy, item["spec"]["template"]["spec"]["containers"][0]
         container["envFrom"] = [{"secretRef": {"name": "database"}}]
         created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
-        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
+        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + served)
 
         def write(client, ready=1, updated=1, **fields):
             patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
@@ -38,17 +38,27 @@ class RepairStory(RolloutStory):
         restore(self.agent)
         self.note = "the returns have needed no person"
 
+    def report_readiness(self, *states):
+        """Without a probe, a crashing pod is ready for moments."""
+        pods = self.observer.pods.all(self.name)
+        pod = next(pod for pod in pods if pod["spec"]["containers"][0]["image"].endswith("-bad"))
+        for status in states:
+            ready = {"type": "Ready", "status": status, "lastTransitionTime": timestamp()}
+            target = make("Pod", pod["metadata"]["name"], self.name)
+            self.admin.patch(target, {"status": {"conditions": [ready]}}, "/status")
+
     def unreported_outage(self):
         """With this strategy, Kubernetes calls a Deployment available although it has no ready pod."""
+        self.expect_return({"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}, "True", "False")
+
+    def crashing_release(self):
+        """The crashing pod happens to be up when a failed repair replaces it."""
+        self.expect_return(RECREATE, "True", "False", "True")
+
+    def expect_return(self, strategy, *states):
         with self.world.uptime:
-            release, restore = self.break_release("chat", {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
-            # Without a probe, a crashing pod is ready for a moment.
-            pods = self.observer.pods.all(self.name)
-            pod = next(pod for pod in pods if pod["spec"]["containers"][0]["image"].endswith("-bad"))
-            for status in "True", "False":
-                ready = {"type": "Ready", "status": status, "lastTransitionTime": timestamp()}
-                target = make("Pod", pod["metadata"]["name"], self.name)
-                self.admin.patch(target, {"status": {"conditions": [ready]}}, "/status")
+            release, restore = self.break_release("chat", strategy, served=20)
+            self.report_readiness(*states)
             release(self.admin, env=[{"name": "LOG", "value": "debug"}])
             restore(self.agent)
         self.note = "the return has needed no person"

@@ -38,7 +38,7 @@ package struct ReadyRevisions: Sendable {
         entry.ready = since >= old.readySince ? old.ready.followed(by: [name]) : [name].followed(by: old.ready)
         entry.readySince = max(since, old.readySince)
         let deletion: Timestamp? = pod.string(at: "metadata", "deletionTimestamp").flatMap(Timestamp.init(parsing:))
-        if deletion != nil { entry.healthy = old.healthy.followed(by: [name]) }
+        if let deletion, Self.wasSteady(pod, for: deletion - since) { entry.healthy = old.healthy.followed(by: [name]) }
         let hasChanged: Bool = (entry.ready, entry.healthy) != (old.ready, old.healthy)
         if hasChanged { entry.changedAt = max(old.changedAt, deletion ?? since) }
         seen[key] = entry
@@ -70,6 +70,16 @@ package struct ReadyRevisions: Sendable {
             entry.changedAt = max(entry.changedAt, changedAt)
             seen[String(fields[0])] = entry
         }
+    }
+
+    /// Whether a deleted pod was not just up between two crashes. The kubelet, too, forgives a crash after ten minutes.
+    ///
+    /// - Parameter time: from when it became ready until the end of its grace period.
+    private static func wasSteady(_ pod: PackedJSON, for time: Duration) -> Bool {
+        let grace: Int32 = Int32(clamping: pod.integer(at: "metadata", "deletionGracePeriodSeconds") ?? 0)
+        let hasCrashed: Bool =
+            pod["status"]?["containerStatuses"]?.elements?.contains { $0.integer(at: "restartCount") ?? 0 > 0 } == true
+        return time - .seconds(grace) >= .seconds(hasCrashed ? 600 : 10)
     }
 
     private var latest: ArraySlice<(key: String, value: SeenRevisions)> {

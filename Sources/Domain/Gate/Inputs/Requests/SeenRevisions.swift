@@ -8,7 +8,7 @@ package struct SeenRevisions: Sendable, Hashable {
     /// The revisions that have had a ready pod. The last one has become ready most recently.
     var ready: [String] = []
     var readySince: Timestamp = Timestamp(seconds: 0)
-    /// Those whose pod was still ready at its deletion. Without a probe, a crashing pod is ready for moments too.
+    /// Those whose pod had been ready for a while at its deletion. Without a probe, a crashing pod is ready for moments too.
     var healthy: [String] = []
     /// When one of the lists has last changed.
     var changedAt: Timestamp = Timestamp(seconds: 0)
