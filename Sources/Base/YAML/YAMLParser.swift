@@ -51,6 +51,30 @@ public enum YAMLParser {
         }
     }
 
+    /// The number of keys, scalars, lists and mappings, without the memory that they would take. Nil if there are more than
+    /// `limit`, or if the text is not YAML.
+    package static func numberOfNodes(in bytes: [UInt8], upTo limit: Int) -> Int? {
+        do {
+            return try bytes.withUnsafeBufferPointer { buffer in
+                var events = try YAMLEvents(buffer, source: "")
+                var (count, depth): (Int, Int) = (0, 0)
+                // The time that libyaml takes grows with the square of the depth.
+                while count <= limit, depth <= YAMLLimits().maximumDepth {
+                    switch try events.next().kind {
+                    case .streamEnd: return count
+                    case .scalar, .alias: count += 1
+                    case .sequenceStart, .mappingStart: (count, depth) = (count + 1, depth + 1)
+                    case .sequenceEnd, .mappingEnd: depth -= 1
+                    default: continue
+                    }
+                }
+                return nil
+            }
+        } catch {
+            return nil
+        }
+    }
+
     public static func documents(
         in text: String, source: String, limits: YAMLLimits = YAMLLimits()
     ) throws(YAMLError) -> [YAMLDocument] {

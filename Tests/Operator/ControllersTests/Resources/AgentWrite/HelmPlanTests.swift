@@ -135,6 +135,15 @@ struct HelmPlanTests {
         }
     }
 
+    @Test("JSON inside a string is one value")
+    func dashboards() throws {
+        let text =
+            "kind: ConfigMap\nmetadata: {name: a}\ndata:\n  a.json: |\n"
+            + String(repeating: "    {\"a\": [1]},\n", count: 20_000)
+        var parser = HelmParser()
+        #expect(try parser.objects(in: Array(repeating: HelmDocument(text: text), count: 4)).count == 4)
+    }
+
     @Test("if the API server refuses a read of the history, the objects are judged one at a time")
     func refusedRead() async throws {
         try await LeaseScenario.withCluster { leases in

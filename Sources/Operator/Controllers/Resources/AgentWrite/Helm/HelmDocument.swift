@@ -51,7 +51,13 @@ struct HelmParser {
             let bytes = Array(document.text.utf8)
             guard bytes.count <= 2 << 20 else { throw HelmGap("one of its objects is larger than 2 MiB") }
             // Each value follows a `,`, `-`, `:`, `?`, `[` or `{`, so this counts too many rather than too few.
-            values += bytes.count { $0 == 0x2C || $0 == 0x2D || $0 == 0x3A || $0 == 0x3F || $0 == 0x5B || $0 == 0x7B }
+            let most: Int = bytes.count {
+                $0 == 0x2C || $0 == 0x2D || $0 == 0x3A || $0 == 0x3F || $0 == 0x5B || $0 == 0x7B
+            }
+            // A single string, such as a dashboard, can contain thousands of them.
+            let nodes: Int? =
+                most > 1_000 ? YAMLParser.numberOfNodes(in: bytes, upTo: min(most, Self.maximumValues - values)) : nil
+            values += nodes ?? most
             guard values <= Self.maximumValues else { throw HelmGap.tooManyValues }
             var limits = YAMLLimits(maximumExpansion: min(bytes.count * 2, 64 << 10))
             limits.allowsDuplicateKeys = true
