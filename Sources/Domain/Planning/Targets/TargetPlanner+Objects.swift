@@ -96,8 +96,10 @@ extension TargetPlanner {
             return [problem.isOutdated ? .outdated(problem.message) : .denied(problem.message)]
         } catch let problem as UnavailableTarget {
             return [.denied("\(target.title): \(problem.message)")]
-        } catch let status as Status where status.hasCode(.forbidden) {
+        } catch let status as Status where status.isMissingRight {
             return [.denied(UnavailableTarget.missingRight(to: target, status))]
+        } catch let status as Status where status.hasCode(.forbidden) {
+            return [.denied("the API server rejected \(target.title): \(status.message)")]
         }
     }
 

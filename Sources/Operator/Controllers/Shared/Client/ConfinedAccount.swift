@@ -1,5 +1,6 @@
 import KubeClient
 import KubeCore
+import Planning
 
 /// A service account that the controller impersonates for one purpose.
 ///

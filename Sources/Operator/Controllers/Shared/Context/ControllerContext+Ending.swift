@@ -1,5 +1,6 @@
 import Gate
 import KubeCore
+import Planning
 
 extension ControllerContext {
     /// Whether a request that an end needs would be authorized, for the controller or for `interlock-ending`.

@@ -148,8 +148,8 @@ struct TargetAccess: Sendable {
                 "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
         case .notFound where live != nil: return .outdated
         case .forbidden where hadAccess && status.isMissingRight: throw status
-        // A denial by an admission policy or a webhook is not an RBAC problem, so do not suggest a role.
-        case .forbidden where !change.target.kind.isOwn && status.message.contains(#/denied (the )?request/#):
+        // A denial by a quota, an admission policy or a webhook is not an RBAC problem, so do not suggest a role.
+        case .forbidden where !change.target.kind.isOwn && !status.isMissingRight:
             return .rejected(rejection)
         case .forbidden where !change.target.kind.isOwn:
             return .rejected(UnavailableTarget.missingRight(to: change.target, status))
