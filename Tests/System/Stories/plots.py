@@ -126,6 +126,7 @@ NAMED = {
     **{name: Plot("rollout", name) for name in ("labelled-pods", "harmful-rollback", "restored-strategy")},
     **{name: Plot("write", name) for name in ("stopped-owner", "repeated-revert")},
     **{name: Plot("preemption", name) for name in ("spread-move", "negative-priority")},
+    **{name: Plot("repair", name) for name in ("full-quota", "reverted-replica", "rolled-back-replica")},
     **{name: Plot("repair", name) for name in ("lost-gpus", "grpc-probe", "crashing-release")},
     **{name: Plot("repair", name) for name in ("untried-template", "stopped-release", "remembered-revision")},
     **{name: Plot("repair", name) for name in ("attempted-repair", "unreported-outage")},

@@ -22,8 +22,8 @@ class RepairStory(RolloutStory):
         def write(client, ready=1, updated=1, **fields):
             patch = {"spec": {"template": {"spec": {"containers": [container | fields]}}}}
             generation = patiently(lambda: client.patch(item, patch))["metadata"]["generation"]
-            wanted = {"observedGeneration": generation, "updatedReplicas": updated or None, "readyReplicas": ready or None}
-            until("it is rolled out", lambda: all(self.status(item).get(key) == wanted[key] for key in wanted))
+            wanted = {"observedGeneration": generation, "updatedReplicas": updated, "readyReplicas": ready}
+            until("it is rolled out", lambda: all(self.status(item).get(key, 0) == wanted[key] for key in wanted))
 
         release = functools.partial(write, ready=0, image="example.com/model:2-bad", envFrom=None)
         release(self.admin)
@@ -200,6 +200,53 @@ class RepairStory(RolloutStory):
             until("it has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded", 30)
         require("startingDeadlineSeconds" not in self.admin.get(nightly)["spec"], "the deadline has stayed")
         self.note = "each task has said what it can do"
+
+    def full_quota(self):
+        """The API server refuses with 403, but no role would help."""
+        run("kubectl", "create", "quota", "none", "-n", self.name, "--hard=services=0")
+        used = "kubectl", "get", "quota/none", "-n", self.name, "-ojsonpath={.status.used}"
+        until("the quota is counted", lambda: run(*used))
+        target = {"apiVersion": "v1", "kind": "Service", "name": "chat"}
+        message = self.decided("expose", {"target": target, "spec": {"ports": [{"port": 80}]}})["message"]
+        require("exceeded quota" in message and "permission" not in message, message)
+        self.note = "the task has named the quota"
+
+    def grown_set(self):
+        """Returns a StatefulSet, and a function that leaves the replica which is added to it as the only ready one."""
+        item = self.workload("StatefulSet", "db", 1, 0)
+        item["spec"]["podManagementPolicy"] = "Parallel"
+        self.admin.create(item)
+
+        def lose_first():
+            until("both are ready", lambda: self.status(item).get("readyReplicas") == 2)
+            self.world.kubelets.stalled.add((self.name, "db"))
+            self.admin.delete(make("Pod", "db-0", self.name))
+            until("one is left", lambda: self.status(item).get("readyReplicas") == 1)
+
+        return item, lose_first
+
+    def reverted_replica(self):
+        """Taking back its own scale-up would stop the last ready pod of somebody else's StatefulSet."""
+        item, lose_first = self.grown_set()
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        lose_first()
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "stops its only ready pod")
+        self.note = "the last ready pod has stayed"
+
+    def rolled_back_replica(self):
+        """The same for the rollback of a task."""
+        item, lose_first = self.grown_set()
+        check = self.workload("Job", "check", size=1, gpus=0)["spec"] | {"backoffLimit": 0}
+        grow = {"target": {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db"}, "spec": {"replicas": 2}}
+        test = {"operation": "Run", "target": {"apiVersion": "batch/v1", "kind": "Job", "name": "check"}, "spec": check}
+        task = self.request("grow", changes=[grow | {"name": "grow"}, test | {"name": "check"}], onFailure="Rollback")
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        lose_first()
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=1)
+        until("it keeps the replica", lambda: "stops its only ready pod" in self.status(task)["message"], 60, every=1)
+        require(self.admin.get(item)["spec"]["replicas"] == 2, "the rollback has removed the replica")
+        self.note = "the last ready pod has stayed"
 
     def decided(self, name, change):
         """The status of a new task, as soon as it has a verdict."""

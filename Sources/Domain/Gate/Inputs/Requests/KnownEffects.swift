@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 
 /// The result of an earlier search for the effects of a change.
 struct KnownEffects: Sendable, Hashable {
@@ -29,4 +30,10 @@ struct FoundEffect: Sendable, Hashable {
     var users: [String] = []
     /// Whether it stops workloads that are no part of the target, which not even a grant allows.
     var reachesOthers: Bool = false
+
+    /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
+    /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.
+    func isLossOfAdded(by change: TargetChange) -> Bool {
+        isOwnWork && (effect.isOutage != true || change.after?["replicas"].podCount ?? 0 == 0)
+    }
 }

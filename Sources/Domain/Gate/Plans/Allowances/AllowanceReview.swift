@@ -32,6 +32,8 @@ struct AllowanceReview: Sendable {
     private(set) var waivers: Set<String> = []
     /// Whether a satisfied allowance limits the cost or the GPUs, and so replaces the built-in limits on growth.
     private(set) var hasCeiling: Bool = false
+    /// Whether it stops or shrinks an object that the requester has created.
+    private(set) var revertsCreation: Bool = false
     private var listed: Set<AllowedAction> = []
 
     /// Whether a grant covers the change instead.
@@ -65,7 +67,7 @@ struct AllowanceReview: Sendable {
             reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })
         {
             review(.revert, decoded.differences, reverting, bounds)
-            hasCeiling = true
+            (hasCeiling, revertsCreation) = (true, own.isCreation)
             reviewAny(offers.listing(.any), bounds)
             return
         }

@@ -128,7 +128,8 @@ final class DecodedChange: @unchecked Sendable {
         unlisted.removeAll(where: review.covered.contains)
         harms =
             found.filter {
-                !($0.isOwnWork && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)
+                let isOwn: Bool = review.revertsCreation ? $0.isOwnWork : $0.isLossOfAdded(by: change)
+                return !(isOwn && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)
             }.map(\.effect) + gainedAccess(through: unlisted)
     }
 

@@ -21,7 +21,9 @@ extension EffectSearch {
         let pod = PodView(["status": status])
         guard pod.isWorking else { return isDeletion ? markAsCleanup() : () }
         guard let owner = change.state.owner, AllowedAction.replacingOwners.contains(owner) else {
-            let stop: String = "\(isDeletion ? "stops" : "can stop") a running pod that nothing replaces"
+            // A Job or an operator may start another one.
+            let remark: String = change.state.owner == nil ? " that nothing replaces" : " and its unfinished work"
+            let stop: String = "\(isDeletion ? "stops" : "can stop") a running pod\(remark)"
             add(.workLost, isRestart && !isDeletion ? "restarts a running container" : stop, isOwnWork: true)
             return judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
         }

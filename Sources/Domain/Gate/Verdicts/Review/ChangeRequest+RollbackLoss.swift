@@ -16,7 +16,9 @@ extension ChangeRequest {
             let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
             let decoded = DecodedChange(change)
             let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
-                guard !found.isOwnWork, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
+                guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
+                    return false
+                }
                 return switch found.effect.type {
                 // The data of an object that the task has created goes with it.
                 case .dataLost: found.reachesOthers || change.operation != .delete

@@ -33,11 +33,10 @@ extension GateInput {
                     || ($0.kind == decoded.change.kind && $0.target == decoded.change.target
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
-            let keepsReplicas: Bool = decoded.change.after?["replicas"].podCount ?? 0 > 0
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-                if found.isOwnWork, effect.isOutage != true || !keepsReplicas { return false }
+                if found.isLossOfAdded(by: decoded.change) { return false }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
             }
