@@ -83,6 +83,10 @@ class ReleaseStory(Team):
         self.render("2-bad", "watch")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
         require(self.admin.get(self.role)["rules"][0]["verbs"] == ["get"], "the role was not rolled back")
+        # No entry of spec.allow would help, so the refusal must not advise one.
+        token = make("Secret", "token", self.name, {"annotations": {"kubernetes.io/service-account.name": "hook"}})
+        token["type"] = "kubernetes.io/service-account-token"
+        self.refused(lambda: self.agent.create(token), "the token of a service account")
 
 
 class ChartStory(ReleaseStory):

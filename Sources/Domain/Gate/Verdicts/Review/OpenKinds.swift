@@ -92,11 +92,11 @@ enum OpenKinds {
         let (target, kind) = (change.change, change.change.kind)
         var reason: String? = ProtectedKinds.reason(
             toProtect: kind, labels: target.labels, in: input.request.namespace, input.context.signers.namespace)
-        if !scopes.contains(where: { $0.policy.allowances.names(kind) }) {
+        if change.differences.contains(where: { $0.to == "kubernetes.io/service-account-token" }) {
+            reason = "Kubernetes would fill it with the token of a service account; a human must make this change"
+        } else if !scopes.contains(where: { $0.policy.allowances.names(kind) }) {
             reason =
                 "\(kind.rawValue) is a protected kind; a human must make this change, unless an administrator lists the kind in spec.allow of an enforced GuardPolicy"
-        } else if change.differences.contains(where: { $0.to == "kubernetes.io/service-account-token" }) {
-            reason = "Kubernetes would fill it with the token of a service account; a human must make this change"
         }
         return reason.map { .targetProtected(cause: "\(change.title): \($0)") }
     }
