@@ -129,7 +129,10 @@ NAMED = {
     **{name: Plot("repair", name) for name in ("full-quota", "reverted-replica", "rolled-back-replica")},
     **{name: Plot("repair", name) for name in ("lost-gpus", "grpc-probe", "crashing-release")},
     **{name: Plot("repair", name) for name in ("untried-template", "stopped-release", "remembered-revision")},
-    **{name: Plot("repair", name) for name in ("attempted-repair", "unreported-outage")},
+    **{
+        name: Plot("repair", name)
+        for name in ("attempted-repair", "unreported-outage", "undone-task", "corrected-task")
+    },
     **{name: Plot("repair", name) for name in ("retried-release", "manual-rollout", "moving-task", "removing-task")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     "pending-rollout": Plot("grant", "pending-rollout"),

@@ -173,6 +173,50 @@ class RepairStory(RolloutStory):
         require(status["verdict"]["decision"] == "Allow", status["message"])
         until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
 
+    def undone_task(self):
+        """The return to the last ready revision does not wait for the timeout of the task that has left it."""
+        image = self.workload("Deployment", "chat", 1, 0)["spec"]["template"]["spec"]["containers"][0]["image"]
+        bad, worse, good = ({"containers": [{"name": "main", "image": image + end}]} for end in ("-bad", "-2-bad", ""))
+        for name, on_failure in ("chat", "Hold"), ("search", "Rollback"):
+            release, send = self.stuck_task(name, bad, on_failure)
+            other = send("other", worse)
+            until("it waits", lambda other=other: "waiting for it to finish" in self.status(other).get("message", ""))
+            # The stuck task looks at its target every 5 seconds.
+            later = time.time() + 7
+            until("it could have failed", lambda later=later: time.time() > later)
+            require(self.status(release)["phase"] == "Applying", "a task that is no repair has ended the release")
+            self.admin.delete(other)
+            self.expect_repair(release, send("repair", good))
+
+    def corrected_task(self):
+        """The same for a move away from nodes that do not exist."""
+        release, send = self.stuck_task("chat", {"nodeSelector": {"fleet": "retired"}}, "Hold")
+        self.expect_repair(release, send("repair", {"nodeSelector": {"fleet": "fixed"}}))
+
+    def stuck_task(self, name, pod, on_failure):
+        """Returns a task that leaves a server without a ready pod, and a function that sends another one."""
+        item = self.workload("Deployment", name, 1, 0)
+        item["spec"]["strategy"] = RECREATE
+        created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
+        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
+
+        def change(pod):
+            target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+            return {"name": "change", "target": target, "spec": {"template": {"spec": pod}}}
+
+        release = self.request(f"{name}-release", changes=[change(pod)], onFailure=on_failure)
+        wanted = {"observedGeneration": 2, "updatedReplicas": 1, "readyReplicas": 0}
+        until("it is down", lambda: all(self.status(item).get(key, 0) == wanted[key] for key in wanted))
+        later = time.time() + 2
+        until("the agent has seen that", lambda: time.time() > later)
+        return release, lambda suffix, pod: self.send_task(f"{name}-{suffix}", change(pod))
+
+    def expect_repair(self, release, repair):
+        until("the repair has succeeded", lambda: self.status(repair).get("phase") == "Succeeded", 90, every=1)
+        message = self.status(release)["message"]
+        require(f"AgentTask {repair['metadata']['name']}" in message, message)
+        self.note = "the repair has needed no person"
+
     def removing_task(self):
         """A task cannot remove a field, and must not claim that it has."""
         item = self.server("chat", 1, gpus=0)
@@ -248,11 +292,15 @@ class RepairStory(RolloutStory):
         require(self.admin.get(item)["spec"]["replicas"] == 2, "the rollback has removed the replica")
         self.note = "the last ready pod has stayed"
 
-    def decided(self, name, change):
-        """The status of a new task, as soon as it has a verdict."""
+    def send_task(self, name, change):
         spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}
         task = make("AgentTask", name, self.name, spec=spec | {"changes": [change | {"name": "change"}]})
         patiently(lambda: self.agent.create(task))
+        return task
+
+    def decided(self, name, change):
+        """The status of a new task, as soon as it has a verdict."""
+        task = self.send_task(name, change)
         until("it is judged", lambda: "verdict" in (status := self.status(task)) or status.get("phase") == "Denied")
         return self.status(task)
 

@@ -30,6 +30,9 @@ public struct ChangeTarget: SchemaObject {
         }
     }
 
+    /// Whatever their API versions.
+    package func isSameObject(as other: ChangeTarget) -> Bool { kind == other.kind && name == other.name }
+
     private var group: String {
         guard let apiVersion else { return InterlockGroup.name }
         return apiVersion.contains("/") ? String(apiVersion.prefix { $0 != "/" }) : ""

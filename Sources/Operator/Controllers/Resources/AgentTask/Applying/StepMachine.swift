@@ -86,7 +86,7 @@ enum StepMachine {
             let isAdmitted = live.baseDigest == admitted.after && !live.isScaledDown
             return isMarked || isAdmitted ? .written : .start
         }
-        if isWritten { return .fail("another user changed \(title) before it was ready") }
+        if isWritten { return .fail("another write changed \(title) before it was ready") }
         if admitted.uid == nil { return .replan("another user created \(title) after the plan was made") }
         if live.admittedDigest != admitted.before { return .replan("\(title) was changed after the plan was made") }
         return .start

@@ -108,6 +108,9 @@ extension TaskReconciler {
         {
             action = .fail("Interlock ended \(step.admitted.title) before it was ready: \(cause)")
         }
+        if case .wait = action, let repair = try await repair(waitingFor: step) {
+            action = .fail("\(step.admitted.title) was not ready when AgentTask \(repair) came to repair it")
+        }
         guard step.record(action) else { return }
         if let live, try await sealEarlierValues(of: live, in: &step) { return }
         // The plan can count on a running lease of the target, or of the workload that it scales.

@@ -17,6 +17,8 @@ struct TargetAccess: Sendable {
     /// Whether a missing permission throws `LostAccess` instead of denying the plan. An API server that is starting answers 403
     /// until it has read the roles, and a denial would discard the approvals.
     var hadAccess: Bool = false
+    /// Whether a dry run shows what the change would do after the other tasks have ended.
+    var ignoresActiveTasks: Bool = false
 
     struct LostAccess: Error {
         let message: String
@@ -179,7 +181,7 @@ struct TargetAccess: Sendable {
 
     /// Whether the field manager belongs to another task of this namespace that has not ended.
     private func isActive(_ manager: String) -> Bool {
-        context.cluster.isActive(manager: manager, besides: task)
+        !ignoresActiveTasks && context.cluster.isActive(manager: manager, besides: task)
     }
 }
 

@@ -117,7 +117,4 @@ extension ChangeTarget {
             apiVersion: manifest["apiVersion"]?.stringValue ?? "v1", kind: manifest["kind"]?.stringValue ?? "",
             name: manifest[path: "metadata", "name"]?.stringValue ?? "")
     }
-
-    /// Whatever their API versions.
-    func isSameObject(as other: ChangeTarget) -> Bool { kind == other.kind && name == other.name }
 }
