@@ -192,6 +192,28 @@ struct PlannedDifferenceTests {
         let policy = shown(
             TargetKind(group: "networking.k8s.io", name: "NetworkPolicy"), ["ingress": [["ports": ports]]])
         #expect(!policy.contains("TCP") && policy.contains("UDP"))
+        let targets = shown(service, ["ports": [["port": 80, "targetPort": 80], ["port": 443, "targetPort": 8_443]]])
+        #expect(!targets.contains("targetPort: 80") && targets.contains("targetPort: 8443"))
+        for (image, policy, isShown) in [
+            ("localhost:5000/a", "Always", false), ("a:latest", "Always", false), ("a:1", "Always", true),
+            ("a:latest", "IfNotPresent", true), ("a@sha256:1", "IfNotPresent", false),
+        ] {
+            let container: JSONValue = ["name": "a", "image": .string(image), "imagePullPolicy": .string(policy)]
+            #expect(shown(.pod, ["containers": [container]]).contains(policy) == isShown, "\(image)")
+        }
+        #expect(shown(.pod, ["serviceAccount": "db", "serviceAccountName": "db"]) == "spec:serviceAccountName: db")
+        let network = TargetKind(group: "networking.k8s.io", name: "NetworkPolicy")
+        #expect(!shown(network, ["ingress": [["ports": ports]], "policyTypes": ["Ingress"]]).contains("Ingress"))
+        #expect(
+            shown(network, ["ingress": [["ports": ports]], "policyTypes": ["Ingress", "Egress"]]).contains("Egress"))
+        #expect(shown(network, ["podSelector": [:], "policyTypes": ["Ingress"]]).contains("Ingress"))
+        let down: JSONValue = [
+            "stabilizationWindowSeconds": 60, "selectPolicy": "Max",
+            "policies": [["type": "Percent", "value": 100, "periodSeconds": 15]],
+        ]
+        #expect(
+            shown(TargetKind(group: "autoscaling", name: "HorizontalPodAutoscaler"), ["behavior": ["scaleDown": down]])
+                == "spec:behavior:scaleDown:stabilizationWindowSeconds: 60")
         let claim: JSONValue = ["spec": ["volumeMode": "Filesystem", "volumeName": "data"]]
         let defaults = ServerDefaults(for: TargetKind(group: "", name: "PersistentVolumeClaim"))
         let deleted = LineWriter.lines(of: Comparison.of(claim, nil).map(defaults.removed)).map(\.text)

@@ -82,13 +82,26 @@ struct ServerDefaults {
             "/spec": [
                 "internalTrafficPolicy": "Cluster", "ipFamilyPolicy": "SingleStack", "sessionAffinity": "None",
                 "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"], "allocateLoadBalancerNodePorts": true,
-            ], "/spec/ports": ["protocol": "TCP"],
+            ], "/spec/ports": ["protocol": "TCP", "targetPort": 0],
         ],
         "PersistentVolumeClaim": [
             "/metadata": ["finalizers": ["kubernetes.io/pvc-protection"]], "/spec": ["volumeMode": "Filesystem"],
         ],
         "NetworkPolicy.networking.k8s.io": [
-            "/spec/ingress/ports": ["protocol": "TCP"], "/spec/egress/ports": ["protocol": "TCP"],
+            "/spec": ["policyTypes": []], "/spec/ingress/ports": ["protocol": "TCP"],
+            "/spec/egress/ports": ["protocol": "TCP"],
+        ],
+        "HorizontalPodAutoscaler.autoscaling": [
+            "/spec/behavior/scaleUp": [
+                "selectPolicy": "Max", "stabilizationWindowSeconds": 0,
+                "policies": [
+                    ["periodSeconds": 15, "type": "Pods", "value": 4],
+                    ["periodSeconds": 15, "type": "Percent", "value": 100],
+                ],
+            ],
+            "/spec/behavior/scaleDown": [
+                "selectPolicy": "Max", "policies": [["periodSeconds": 15, "type": "Percent", "value": 100]],
+            ],
         ],
     ]
 
@@ -105,7 +118,7 @@ struct ServerDefaults {
             "dnsPolicy": "ClusterFirst", "restartPolicy": restarts, "schedulerName": "default-scheduler",
             "securityContext": [:],
             "terminationGracePeriodSeconds": 30, "enableServiceLinks": true, "preemptionPolicy": "PreemptLowerPriority",
-            "priority": 0,
+            "priority": 0, "serviceAccount": "",
         ]
         let container: JSONObject = [
             "imagePullPolicy": "IfNotPresent", "resources": [:], "terminationMessagePath": "/dev/termination-log",
@@ -192,6 +205,23 @@ struct ServerDefaults {
         return result
     }
 
+    /// The default of a field, which can follow from the fields beside it.
+    private static func value(of field: String, usually usual: JSONValue, in object: Comparison) -> JSONValue {
+        guard case .members(let members) = object.content else { return usual }
+        func other(_ key: String) -> Comparison? { members.first { $0.key == key }?.value }
+        switch field {
+        case "targetPort": return other("port")?.wholeValue ?? usual
+        case "serviceAccount": return other("serviceAccountName")?.wholeValue ?? usual
+        case "imagePullPolicy":
+            guard let name = other("image")?.wholeValue?.stringValue?.split(separator: "/").last else { return usual }
+            return !name.contains(":") || name.hasSuffix(":latest") ? "Always" : usual
+        // Without rules, it is all that tells a reader that the policy denies traffic.
+        case "policyTypes" where other("ingress") != nil:
+            return other("egress") == nil ? ["Ingress"] : ["Ingress", "Egress"]
+        default: return usual
+        }
+    }
+
     /// The content with its defaults marked, and last in their objects, where they fold together.
     func marked(in content: Comparison, at path: String = "") -> Comparison {
         guard places.keys.contains(where: { $0.hasPrefix(path) }) else { return content }
@@ -202,13 +232,9 @@ struct ServerDefaults {
         case .members(var members):
             for (index, member) in members.enumerated() where !member.key.contains("/") {
                 members[index].value = marked(in: member.value, at: "\(path)/\(member.key)")
-                guard var usual = places[path]?[member.key] else { continue }
-                var value: Comparison = member.value
-                if case .items(let items) = value.content, items.count == 1, let element = usual.arrayValue?.first {
-                    (value, usual) = (items[0], element)
-                }
-                guard case .leaf(let before, let after) = value.content, before == nil || after == nil else { continue }
-                members[index].value.isDefault = (before ?? after) == Comparison.Value(json: usual)
+                guard let usual = places[path]?[member.key] else { continue }
+                members[index].value.isDefault =
+                    member.value.wholeValue == Self.value(of: member.key, usually: usual, in: content)
             }
             result.content = .members(members.filter { !$0.value.isDefault } + members.filter(\.value.isDefault))
             result.isDefault = !members.isEmpty && members.allSatisfy(\.value.isDefault)
