@@ -383,6 +383,21 @@ class WriteStory(Team):
             until("the request is outdated", lambda: "outdated" in self.status(task)["message"], seconds=80)
         self.note = "the request has ended"
 
+    def required_key(self):
+        """A key that the agent has added is no longer its own once a person's workload cannot start without it."""
+        settings = self.person.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
+        item = self.workload("Deployment", "web", 1, 0)
+        container = item["spec"]["template"]["spec"]["containers"][0]
+        container["envFrom"] = [{"configMapRef": {"name": "app"}}]
+        container["env"] = [{"name": "B", "valueFrom": {"configMapKeyRef": {"name": "app", "key": "b"}}}]
+        for key in "bc":
+            patiently(lambda key=key: self.agent.patch(settings, {"data": {key: "2"}}))
+        self.person.create(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        patiently(lambda: self.agent.patch(settings, {"data": {"c": None}}))
+        self.refused(lambda: self.agent.patch(settings, {"data": {"b": None}}), "in use by Deployment web")
+        self.note = "only the key that nothing requires was taken back"
+
     def repeated_revert(self):
         """Once a person has made the same change, it is no longer the agent's to take back."""
         item = self.person.create(self.workload("Deployment", "web", 0, 0))

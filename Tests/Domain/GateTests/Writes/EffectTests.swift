@@ -274,7 +274,14 @@ struct EffectTests {
         let write = ObjectWrite(from: web("http"), to: web("api"))
         #expect(try Self.world([Self.service, Self.pod("a")]).decide(write) == .allow)
         let named = Self.service.merging(patch: ["spec": ["ports": [["port": 80, "targetPort": "http"]]]])
-        try expect(write, among: [named, Self.pod("a")], says: "removes a port that Service web uses")
+        let ports: JSONValue = [["name": "http", "containerPort": 80]]
+        let serving = Self.pod("a", ["spec": ["containers": [["name": "web", "ports": ports]]]])
+        try expect(write, among: [named, serving], says: "removes a port that Service web uses")
+        // No client can use a port whose target no ready pod has.
+        #expect(try Self.world([named, Self.pod("a")]).decide(write) == .allow)
+        let corrected = ObjectWrite(from: named, to: Self.service)
+        #expect(try Self.world([Self.pod("a")]).decide(corrected) == .allow)
+        try expect(corrected, among: [serving], says: "changes port 80 of a Service with 1 ready pod")
     }
 
     @Test("a new workload passes without access, within the ceilings, and with labels that nothing selects")

@@ -224,6 +224,8 @@ extension TargetChange: NamedChange {
             WrittenContent.hookAnnotation] != nil
     }
 
+    var isManagedByHelm: Bool { labels["app.kubernetes.io/managed-by"] == "Helm" }
+
     var createsHook: Bool { direct?.verb == .create && isHelmHook }
 
     /// Whether it creates a hook whose name an earlier change of the request has too. An upgrade and its rollback each have their

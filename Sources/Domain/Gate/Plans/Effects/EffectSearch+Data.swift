@@ -57,8 +57,17 @@ extension EffectSearch {
         let verb: String = removed.allSatisfy { kept[$0] != nil } ? "empties" : "removes"
         let loss: String = "\(verb) the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
-            // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist.
-            let isOwnWork: Bool = !isDeletion || (cronJobs.isEmpty && pods.allSatisfy { isLeaving($0) })
+            // Whoever has added a key may take it back, until a workload cannot start without it.
+            let (name, isWhole) = (change.target, isDeletion)
+            func needs(_ spec: JSONValue?) -> Bool {
+                isWhole ? Self.mentions(name, in: spec) : Self.requires(removed, of: name, in: spec)
+            }
+            // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist. It restores
+            // an older one even before it restores the workloads.
+            let isOwnWork: Bool =
+                (!isDeletion && change.isManagedByHelm)
+                || (!cronJobs.contains { needs($0["spec"]) }
+                    && pods.allSatisfy { !needs($0.spec) || isLeaving($0, needing: needs) })
             add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users)
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.
@@ -66,8 +75,8 @@ extension EffectSearch {
         }
     }
 
-    /// Whether a pod that uses the ConfigMap is on its way out, and no pod that follows it will use that.
-    private mutating func isLeaving(_ pod: PodView) -> Bool {
+    /// Whether a pod is on its way out, and no pod that follows it will have the same need.
+    private mutating func isLeaving(_ pod: PodView, needing needs: (JSONValue?) -> Bool) -> Bool {
         guard let (kindName, name) = pod.workload else { return pod.isBeingDeleted }
         guard let kind = Neighbors.podOwners.first(where: { $0.name == kindName }),
             let listed = answer(to: Neighbors.Query(kind: kind.inVersion1))
@@ -80,7 +89,17 @@ extension EffectSearch {
         }
         if workload[path: "metadata", "finalizers"]?.arrayValue?.contains("foregroundDeletion") == true { return true }
         let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: 1)
-        return strategy.replacesPods && strategy.partition == 0 && !Self.mentions(change.target, in: workload["spec"])
+        return strategy.replacesPods && strategy.partition == 0 && !needs(workload["spec"])
+    }
+
+    /// Whether a variable or a volume names one of these keys, and is not optional.
+    private static func requires(_ keys: [String], of configMap: String, in value: JSONValue?) -> Bool {
+        references(to: "configMap", in: value).contains { reference in
+            reference["name"]?.stringValue == configMap && reference["optional"] != true
+                && ([reference] + (reference["items"]?.arrayValue ?? [])).contains {
+                    $0["key"]?.stringValue.map(keys.contains) == true
+                }
+        }
     }
 
     static func mentions(_ configMap: String, in value: JSONValue?) -> Bool {

@@ -11,8 +11,8 @@ extension EffectSearch {
             Set((spec?["ports"]?.arrayValue ?? []).map { [$0["port"], $0["targetPort"], $0["protocol"]] })
         }
         let next: [String: String] = isDeletion ? [:] : change.after?["selector"].texts ?? [:]
-        let losesPort: Bool = !isDeletion && !ports(change.before).isSubset(of: ports(change.after))
-        guard next != selector || losesPort || isDeletion else { return }
+        let removed: Set<[JSONValue?]> = isDeletion ? [] : ports(change.before).subtracting(ports(change.after))
+        guard next != selector || !removed.isEmpty || isDeletion else { return }
         // Its endpoints are then written by something else.
         guard !selector.isEmpty else {
             return add(.unknown, "changes a Service whose endpoints are unknown", isOwnWork: true)
@@ -20,13 +20,18 @@ extension EffectSearch {
         let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
         guard !serving.isEmpty else { return }
         let lost: Int = serving.count { pod in next.isEmpty || next.contains { pod.labels[$0.key] != $0.value } }
+        // A port leads to no pod that lacks the name of its target.
+        let names: Set<JSONValue> = Set(serving.flatMap(\.portNames))
+        let used: [Int64] = removed.filter { port in port[1]?.stringValue == nil || names.contains(port[1] ?? .null) }
+            .map { $0[0]?.integerValue ?? 0 }
         if lost > 0 {
             add(.workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service", isOwnWork: isDeletion)
-        } else if losesPort {
+        } else if let port = used.min() {
+            let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             add(
                 .workLost,
-                "changes a port of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using"
-            )
+                "\(onlyRemoves ? "removes" : "changes") port \(port) of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using",
+                isOwnWork: onlyRemoves)
         } else if next != selector {
             add(.accessGained, "can send the traffic of a working Service to other pods")
         }
@@ -34,10 +39,7 @@ extension EffectSearch {
 
     /// A Service can refer to a port by its name, and then loses the pods that no longer have it.
     mutating func searchPortNames() {
-        func names(_ spec: JSONValue?) -> Set<JSONValue> {
-            let containers: [JSONValue] = spec?[path: "template", "spec", "containers"]?.arrayValue ?? []
-            return Set(containers.flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["name"] })
-        }
+        func names(_ spec: JSONValue?) -> Set<JSONValue> { Set(PodView.template(in: spec).portNames) }
         let removed: Set<JSONValue> = names(change.before).subtracting(names(change.after))
         guard !isDeletion, !removed.isEmpty, let labels = podLabels?.before else { return }
         for service in answer(to: .services) ?? [] {
@@ -47,10 +49,17 @@ extension EffectSearch {
             }
             guard !selector.isEmpty, selector.allSatisfy({ labels[$0.key] == $0.value }),
                 !removed.isDisjoint(with: targets),
-                pods(labelled: selector).contains(where: \.isServing)
+                pods(labelled: selector).contains(where: { $0.isServing && !removed.isDisjoint(with: $0.portNames) })
             else { continue }
-            add(.workLost, "removes a port that Service \(Self.name(of: service)) uses")
+            add(
+                .workLost, "removes a port that Service \(Self.name(of: service)) uses", isOwnWork: isOfRelease(service)
+            )
         }
+    }
+
+    /// The rollback of a release takes back the Service together with its pods.
+    private func isOfRelease(_ service: JSONValue) -> Bool {
+        change.isManagedByHelm && service[path: "metadata", "labels", "app.kubernetes.io/managed-by"] == "Helm"
     }
 
     /// The labels of pods decide which traffic they get and may send.
@@ -87,7 +96,7 @@ extension EffectSearch {
             if selects(new) {
                 add(.accessGained, "gets a part of the traffic of Service \(name)")
             } else {
-                add(.workLost, "takes pods out of Service \(name)")
+                add(.workLost, "takes pods out of Service \(name)", isOwnWork: isOfRelease(service))
             }
         }
         for policy in answer(to: .networkPolicies) ?? [] {

@@ -76,7 +76,3 @@ package struct ServiceReading: Sendable {
         }
     }
 }
-
-extension PodView {
-    var portNames: [JSONValue] { containerSpecs.flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["name"] } }
-}
