@@ -124,7 +124,7 @@ NAMED = {
         for name in ("spread-pods", "unplanned-rollback", "immutable-field", "replaced-release")
     },
     **{name: Plot("rollout", name) for name in ("labelled-pods", "harmful-rollback", "restored-strategy")},
-    **{name: Plot("write", name) for name in ("stopped-owner", "repeated-revert")},
+    **{name: Plot("write", name) for name in ("stopped-owner", "repeated-revert", "required-key")},
     **{name: Plot("preemption", name) for name in ("spread-move", "negative-priority")},
     **{name: Plot("repair", name) for name in ("full-quota", "reverted-replica", "rolled-back-replica")},
     **{name: Plot("repair", name) for name in ("lost-gpus", "grpc-probe", "crashing-release")},
@@ -135,6 +135,7 @@ NAMED = {
     },
     **{name: Plot("repair", name) for name in ("retried-release", "manual-rollout", "moving-task", "removing-task")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
+    **{name: Plot("failure", name) for name in ("added-port", "added-settings")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

@@ -15,6 +15,7 @@ from api import Failure, crashes, timestamp
 from defaults import DefaultsStory
 from ends import EndStory
 from facts import FactsStory
+from failures import FailureStory
 from grants import GrantStory
 from leftovers import LeftoverStory
 from operators import OperatorStory
@@ -58,6 +59,7 @@ def tell(world, name, turn):
         "rollout": RolloutStory,
         "preemption": PreemptionStory,
         "repair": RepairStory,
+        "failure": FailureStory,
         "together": TogetherStory,
         "helm": ReleaseStory,
         "chart": ChartStory,

@@ -56,6 +56,8 @@ struct AllowanceReview: Sendable {
                     Offer(policy: policy, entry: $0)
                 }
             }
+        // The repair of the workload has the ceilings and the rate. Other changes than deletions need their usual actions.
+        if decoded.accompaniesRepair, change.operation == .delete { listed.insert(.repair) }
         let isRenewal: Bool = change.state.lease?.start == .renewed && change.through == nil
         guard !offers.isEmpty || !decoded.actions.isEmpty || isRenewal else { return }
         let bounds = AllowanceBounds(change: decoded, request: request, estimate: estimate, context: context)
@@ -90,7 +92,7 @@ struct AllowanceReview: Sendable {
 
     func lists(_ action: AllowedAction) -> Bool { listed.contains(action) }
 
-    var allowsDeletion: Bool { isGranted || !listed.isDisjoint(with: [.deletePod, .cleanup, .revert]) }
+    var allowsDeletion: Bool { isGranted || !listed.isDisjoint(with: [.deletePod, .cleanup, .revert, .repair]) }
 
     private mutating func review(
         _ action: AllowedAction, _ fields: [FieldDifference], _ offers: [Offer], _ bounds: AllowanceBounds

@@ -47,6 +47,8 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var allowances: AllowanceReview = AllowanceReview()
     private var found: [FoundEffect] = []
     private(set) var repair: Repair?
+    /// See `accompaniesRepair(with:)`.
+    private(set) var accompaniesRepair: Bool = false
     /// What it would destroy, interrupt or open, besides its cost.
     private(set) var harms: [PlannedEffect] = []
     /// What `harms` assumes for want of a cluster.
@@ -114,6 +116,7 @@ final class DecodedChange: @unchecked Sendable {
         let search = EffectSearch(self, under: context.policies)
         if search.isCleanup, change.direct?.otherFields.isEmpty ?? true { actions.append((.cleanup, [])) }
         (found, assumption, repair) = (search.found, search.assumption, search.repair)
+        accompaniesRepair = accompaniesRepair(with: found)
         // Under `spec.allow`, nothing passes that no action names.
         if change.operation != .delete, context.policies.needsAction(for: change, of: request) {
             unlisted = differences.map(\.path)
@@ -129,6 +132,7 @@ final class DecodedChange: @unchecked Sendable {
         harms =
             found.filter {
                 let isOwn: Bool = review.revertsCreation ? $0.isOwnWork : $0.isLossOfAdded(by: change)
+                if $0.isOwnWork, accompaniesRepair { return false }
                 return !(isOwn && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)
             }.map(\.effect) + gainedAccess(through: unlisted)
     }

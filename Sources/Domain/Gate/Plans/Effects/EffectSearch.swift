@@ -174,10 +174,6 @@ extension PolicySet {
             && EffectSearch(DecodedChange(change), under: self).found.contains { $0.effect.type == .dataLost }
     }
 
-    package func isRepair(_ change: TargetChange) -> Bool {
-        EffectSearch(DecodedChange(change), under: self).repair != nil
-    }
-
     /// Whether it creates a hook whose predecessor can have pods or data. Other objects are back a moment later.
     package func mayReplaceWork(_ change: TargetChange) -> Bool {
         change.createsHook && (change.kind == .claim || workloadKinds[change.kind]?.isFree == false)

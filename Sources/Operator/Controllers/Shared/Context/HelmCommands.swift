@@ -10,6 +10,14 @@ final class HelmCommands: Sendable {
         let name: String
     }
 
+    private struct Rollback {
+        let release: Release
+        let revision: Int?
+        let at: Timestamp
+        /// The workloads that it returns to their last ready revision.
+        var repaired: Set<String> = []
+    }
+
     /// Each plan can take tens of megabytes.
     private static let concurrentPlans: Int = 3
     private static let mostDisplacedBytes: Int = 16 << 20
@@ -20,7 +28,7 @@ final class HelmCommands: Sendable {
     private let planning: Mutex<Set<String>> = Mutex([])
     private let displaced: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
     private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
-    private let rollbacks: Mutex<[(release: Release, revision: Int?, at: Timestamp)]> = Mutex([])
+    private let rollbacks: Mutex<[Rollback]> = Mutex([])
 
     /// One plan for each namespace at a time, so that no namespace can take all places.
     func beginPlan(in namespace: String) -> Bool {
@@ -48,7 +56,18 @@ final class HelmCommands: Sendable {
 
     /// - Parameter revision: that it returns to; nil if its record cannot be read.
     func beginRollback(of release: Release, to revision: Int?, at now: Timestamp) {
-        rollbacks.withLock { $0 = $0.suffix(255).filter { $0.release != release } + [(release, revision, now)] }
+        let rollback: Rollback = Rollback(release: release, revision: revision, at: now)
+        rollbacks.withLock { $0 = $0.suffix(255).filter { $0.release != release } + [rollback] }
+    }
+
+    func note(repaired workloads: Set<String>, by release: Release) {
+        rollbacks.withLock { all in
+            if let index = all.firstIndex(where: { $0.release == release }) { all[index].repaired.formUnion(workloads) }
+        }
+    }
+
+    func repairedWorkloads(of release: Release, at now: Timestamp) -> Set<String> {
+        rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.repaired } ?? []
     }
 
     func endRollback(of release: Release) { rollbacks.withLock { $0.removeAll { $0.release == release } } }

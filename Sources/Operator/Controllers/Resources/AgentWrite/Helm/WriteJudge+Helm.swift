@@ -148,7 +148,7 @@ extension WriteJudge {
                 for: writes, rollback: rollback, addingVolumes: scalers, titled: title, sentWith: record)
         }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
-            .withPlannedNeighbors(found.flatMap(\.self), under: context.cluster.policySetNow)
+            .withPlannedNeighbors(withRepairs(found, of: whole, sentWith: record), under: context.cluster.policySetNow)
         whole.request.isApprovedRollback =
             record.helmCommand == .rollback
             && writes.contains { [whole] in
