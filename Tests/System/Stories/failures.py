@@ -7,14 +7,15 @@ from releases import ChartStory
 
 
 class FailureStory(ChartStory):
-    def install(self, strategy):
+    def install(self, strategy, *others, options=(), **fields):
         """Returns a server, its container, its ConfigMap and its Service."""
         server = self.workload("Deployment", "web", 1, 0)
         container = server["spec"]["template"]["spec"]["containers"][0]
         server["spec"]["strategy"], container["envFrom"] = {"type": strategy}, [{"configMapRef": {"name": "app"}}]
         settings = make("ConfigMap", "app", self.name, data={"a": "1"})
-        self.save(server, settings, self.service("web"))
-        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        container.update(fields)
+        self.save(server, settings, self.service("web"), *others)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait", *options)
         later = time.time() + 5
         until("it has served", lambda: time.time() > later)
         return server, container, settings, self.service("web")
@@ -36,28 +37,40 @@ class FailureStory(ChartStory):
         self.refused(lambda: self.agent.patch(service, only), "removes port 9090 of a Service with 1 ready pod")
         self.note = "the rollback has needed no person"
 
-    def added_settings(self):
-        """A person's release has caused an outage, and has added a key, a ConfigMap and a Service."""
-        server, container, settings, service = self.install("Recreate")
-        container["image"], settings["data"]["b"] = "example.com/model:2-bad", "2"
-        container["envFrom"].append({"configMapRef": {"name": "extra"}})
-        self.save(
-            server, settings, service, self.service("metrics"), make("ConfigMap", "extra", self.name, data={"c": "3"})
-        )
+    def break_release(self, *items):
+        """A person's upgrade leaves the first item, a server, without a ready pod."""
+        items[0]["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2-bad"
+        self.save(*items)
         run("helm", "upgrade", "web", self.chart, "-n", self.name)
         wanted = {"observedGeneration": 2, "updatedReplicas": 1, "readyReplicas": 0}
-        until("it is down", lambda: all(self.status(server).get(key, 0) == wanted[key] for key in wanted))
+        until("it is down", lambda: all(self.status(items[0]).get(key, 0) == wanted[key] for key in wanted))
+
+    def expect_wait(self, words, *options):
+        text = self.helm("rollback", "web", *options)
+        require(words in text and "interlock wait" in text, f"helm rollback: {text}")
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+
+    def reader(self, kind, name):
+        item = self.workload(kind, name, 1, 0)
+        template = item["spec"].get("jobTemplate", item)["spec"]["template"]
+        template["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "app"}}]
+        return item
+
+    def added_settings(self):
+        """The failed revision has added a key, a ConfigMap and a Service. Healthy workloads share its settings."""
+        worker, nightly = self.reader("Deployment", "worker"), self.reader("CronJob", "nightly")
+        nightly["spec"]["suspend"] = True
+        server, container, settings, service = self.install("Recreate", worker, nightly)
+        settings["data"]["b"], extra = "2", make("ConfigMap", "extra", self.name, data={"c": "3"})
+        container["envFrom"].append({"configMapRef": {"name": "extra"}})
+        self.break_release(server, settings, service, worker, nightly, self.service("metrics"), extra)
         self.refused(lambda: self.agent.patch(settings, {"data": {"b": None}}), "removes the key b")
 
-        neighbor = self.workload("Deployment", "neighbor", 1, 0)
-        neighbor["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "app"}}]
-        self.person.create(neighbor)
+        neighbor = self.person.create(self.reader("Deployment", "neighbor"))
         until("the neighbor runs", lambda: self.status(neighbor).get("readyReplicas"))
-        text = self.helm("rollback", "web")
-        require("removes the key b" in text, f"helm rollback beside a neighbor: {text}")
+        self.expect_wait("removes the key b")
         self.person.delete(neighbor)
         until("the neighbor is gone", lambda: not self.observer.existing(self.name, "neighbor"))
-        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
 
         text = self.helm("rollback", "web")
         require("Rollback was a success" in text, f"helm rollback: {text}")
@@ -65,3 +78,26 @@ class FailureStory(ChartStory):
         left = run("kubectl", "get", "services,configmaps", "-n", self.name, "-oname")
         require("metrics" not in left and "extra" not in left, f"the rollback has left: {left}")
         self.note = "the rollback has needed no person"
+
+    def edited_settings(self):
+        """No revision has what a person has written into a ConfigMap by hand."""
+        server, _, settings, service = self.install("Recreate", options=["--server-side=false"])
+        tenants = make("ConfigMap", "tenants", self.name)
+        self.break_release(server, settings, service, tenants)
+        self.person.patch(tenants, {"data": {"acme": "1"}})
+        self.expect_wait("deletes a ConfigMap")
+        self.person.patch(tenants, {"data": None})
+        self.person.patch(settings, {"data": {"acme": "1"}})
+        text = self.helm("rollback", "web", "--force-replace")
+        require("acme" in self.admin.get(settings)["data"], f"helm rollback has removed a person's key: {text}")
+        self.note = "the person's values have stayed"
+
+    def adopted_key(self):
+        """The restored template requires a key that a person supplied before the failed revision had it."""
+        variable = {"name": "B", "valueFrom": {"configMapKeyRef": {"name": "app", "key": "b"}}}
+        server, _, settings, service = self.install("Recreate", options=["--server-side=false"], env=[variable])
+        settings["data"]["b"] = "2"
+        self.person.patch(settings, {"data": settings["data"]})
+        self.break_release(server, settings, service)
+        self.expect_wait("removes the key b")
+        self.note = "the required key has stayed"

@@ -32,8 +32,8 @@ package struct WorkloadState: Sendable, Hashable {
     /// The same, if a policy has the action UndoRollout for its kind. Otherwise its fields count as other actions.
     package var isUndo: Bool = false
     package var seenRevisions: SeenRevisions?
-    /// During a rollback of its Helm release: the workloads that return to their last ready revision, such as `Deployment web`.
-    package var repairedWorkloads: Set<String> = []
+    /// In a `ReleaseRepair`: the keys that a ConfigMap can lose, or none for a Service.
+    package var removableKeys: Set<String>?
 
     package var neighbors: Neighbors = Neighbors()
     /// Of the earlier changes of its request, and of other requests of the last moments.

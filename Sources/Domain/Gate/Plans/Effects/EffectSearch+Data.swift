@@ -41,10 +41,7 @@ extension EffectSearch {
 
     /// A key that is gone breaks the next start of its pods. A new value does not, as far as Interlock can know.
     mutating func searchConfigMap() {
-        let kept: JSONObject = isDeletion ? [:] : change.after?.objectValue ?? [:]
-        let removed: [String] = (change.before?.objectValue ?? [:]).compactMap { key, value in
-            kept[key] == nil || (kept[key] == "" && value != "") ? key : nil
-        }
+        let removed: [String] = change.removedKeys
         guard !removed.isEmpty else { return }
         let pods: [PodView] = pods().filter { !$0.isFinished && Self.mentions(change.target, in: $0.spec) }
         let cronJobs: [JSONValue] = (answer(to: .cronJobs) ?? []).filter {
@@ -54,14 +51,11 @@ extension EffectSearch {
             pods.map { pod in pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)" }
             + cronJobs.map { "CronJob \(Self.name(of: $0))" }
         let names: String = Self.list(removed.map { $0.contains(" ") ? "?" : $0 })
-        let verb: String = removed.allSatisfy { kept[$0] != nil } ? "empties" : "removes"
+        let verb: String = !isDeletion && removed.allSatisfy { change.after?[$0] != nil } ? "empties" : "removes"
         let loss: String = "\(verb) the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
             // Whoever has added a key may take it back, until a workload cannot start without it.
-            let (name, isWhole) = (change.target, isDeletion)
-            func needs(_ spec: JSONValue?) -> Bool {
-                isWhole ? Self.mentions(name, in: spec) : Self.requires(removed, of: name, in: spec)
-            }
+            let needs: (JSONValue?) -> Bool = change.removesContent(neededBy:)
             // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist. It restores
             // an older one even before it restores the workloads.
             let isOwnWork: Bool =
@@ -93,7 +87,7 @@ extension EffectSearch {
     }
 
     /// Whether a variable or a volume names one of these keys, and is not optional.
-    private static func requires(_ keys: [String], of configMap: String, in value: JSONValue?) -> Bool {
+    fileprivate static func requires(_ keys: [String], of configMap: String, in value: JSONValue?) -> Bool {
         references(to: "configMap", in: value).contains { reference in
             reference["name"]?.stringValue == configMap && reference["optional"] != true
                 && ([reference] + (reference["items"]?.arrayValue ?? [])).contains {
@@ -126,6 +120,21 @@ extension EffectSearch {
 }
 
 extension TargetChange {
+    /// The keys of a ConfigMap that it removes or empties.
+    package var removedKeys: [String] {
+        guard kind == .configMap else { return [] }
+        let kept: JSONObject = operation == .delete ? [:] : after?.objectValue ?? [:]
+        return (before?.objectValue ?? [:]).compactMap { key, value in
+            kept[key] == nil || (kept[key] == "" && value != "") ? key : nil
+        }
+    }
+
+    /// Whether a pod with this spec could not start after this change of a ConfigMap.
+    func removesContent(neededBy spec: JSONValue?) -> Bool {
+        operation == .delete
+            ? EffectSearch.mentions(target, in: spec) : EffectSearch.requires(removedKeys, of: target, in: spec)
+    }
+
     /// The deletion of a ConfigMap, with the workloads among its neighbors as other changes leave them; nil for any other change.
     package func deletion(after others: some Sequence<TargetChange>) -> TargetChange? {
         guard kind == .configMap, operation == .delete else { return nil }

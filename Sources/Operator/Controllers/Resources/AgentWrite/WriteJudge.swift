@@ -182,7 +182,7 @@ struct WriteJudge: Sendable {
     private func decide(_ write: AgentWrite, isAudited: Bool) async throws -> WriteVerdict {
         if let problem = problem(withAgentOf: write) { return problem }
         var request = write.request
-        request.changes = withRepairs(
+        request.changes = withRemovals(
             try await changes(of: write.write, named: AgentWrite.name, in: write), of: write.write, in: write)
         if write.write.verb == .create {
             request.changes[0].state.newUID = write.review.object?[path: "metadata", "uid"]?.stringValue

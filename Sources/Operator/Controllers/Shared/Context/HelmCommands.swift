@@ -14,8 +14,8 @@ final class HelmCommands: Sendable {
         let release: Release
         let revision: Int?
         let at: Timestamp
-        /// The workloads that it returns to their last ready revision.
-        var repaired: Set<String> = []
+        /// If it repairs a workload: `WorkloadState.removableKeys`, by the version of each object.
+        var removals: [String: Set<String>] = [:]
     }
 
     /// Each plan can take tens of megabytes.
@@ -60,14 +60,14 @@ final class HelmCommands: Sendable {
         rollbacks.withLock { $0 = $0.suffix(255).filter { $0.release != release } + [rollback] }
     }
 
-    func note(repaired workloads: Set<String>, by release: Release) {
+    func note(removals: [String: Set<String>], by release: Release) {
         rollbacks.withLock { all in
-            if let index = all.firstIndex(where: { $0.release == release }) { all[index].repaired.formUnion(workloads) }
+            if let index = all.firstIndex(where: { $0.release == release }) { all[index].removals = removals }
         }
     }
 
-    func repairedWorkloads(of release: Release, at now: Timestamp) -> Set<String> {
-        rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.repaired } ?? []
+    func removals(by release: Release, at now: Timestamp) -> [String: Set<String>] {
+        rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.removals } ?? [:]
     }
 
     func endRollback(of release: Release) { rollbacks.withLock { $0.removeAll { $0.release == release } } }

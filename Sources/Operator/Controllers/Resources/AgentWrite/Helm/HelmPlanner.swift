@@ -117,6 +117,15 @@ struct HelmPlanner: Sendable {
         }
     }
 
+    /// An object as the revision that the command replaces has it.
+    func replacedManifest(of target: ChangeTarget) -> JSONValue? {
+        switch steps.first(where: { ChangeTarget(ofManifest: $0.manifest).isSameObject(as: target) }) {
+        case .apply(_, let earlier)?: earlier
+        case .delete(let manifest)?: manifest
+        case .hook?, nil: nil
+        }
+    }
+
     private static func kindName(of manifest: JSONValue) -> [String] {
         [manifest["apiVersion"]?.stringValue ?? "v1", manifest["kind"]?.stringValue ?? ""]
     }

@@ -85,7 +85,7 @@ extension WriteJudge {
             var planner = try await HelmPlanner(command, of: release, in: record.namespace, context)
             let title: String = command.objective(for: record.release.name)
             let writes: [ObjectWrite] = try await planner.writes()
-            return (try await request(for: writes, titled: title, sentWith: record), planner)
+            return (try await request(for: writes, titled: title, plannedBy: planner, sentWith: record), planner)
         }
     }
 
@@ -124,9 +124,10 @@ extension WriteJudge {
         }
     }
 
+    /// - Parameter planner: nil for a part of a plan, or one with its rollback.
     func request(
         for writes: [ObjectWrite], rollback: [ObjectWrite] = [], addingVolumes: [Int] = [], titled title: String,
-        sentWith record: AgentWrite
+        plannedBy planner: HelmPlanner? = nil, sentWith record: AgentWrite
     )
         async throws -> AgentWrite
     {
@@ -145,10 +146,13 @@ extension WriteJudge {
         }
         if addingVolumes.isEmpty, !scalers.isEmpty {
             return try await request(
-                for: writes, rollback: rollback, addingVolumes: scalers, titled: title, sentWith: record)
+                for: writes, rollback: rollback, addingVolumes: scalers, titled: title, plannedBy: planner,
+                sentWith: record)
         }
+        if let planner { try await noteRemovals(among: found, of: writes, by: planner, sentWith: record) }
+        let marked: [TargetChange] = zip(found, whole.parts).flatMap { withRemovals($0, of: $1, in: record) }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
-            .withPlannedNeighbors(withRepairs(found, of: whole, sentWith: record), under: context.cluster.policySetNow)
+            .withPlannedNeighbors(marked, under: context.cluster.policySetNow)
         whole.request.isApprovedRollback =
             record.helmCommand == .rollback
             && writes.contains { [whole] in

@@ -52,27 +52,6 @@ extension WriteJudge {
         return lost
     }
 
-    /// The changes of a command. If it is a rollback, notes the workloads that it repairs, for these changes and the writes that follow.
-    ///
-    /// - Parameter found: the changes of each part of `whole`.
-    func withRepairs(_ found: [[TargetChange]], of whole: AgentWrite, sentWith record: AgentWrite) -> [TargetChange] {
-        guard record.helmCommand == .rollback, !record.review.isDryRun else { return found.flatMap(\.self) }
-        let own: [TargetChange] = zip(found, whole.parts).filter { $1.stored?.helmRelease == record.release.name }
-            .flatMap(\.0)
-        context.helmCommands.note(
-            repaired: context.cluster.policySetNow.returnedWorkloads(among: own), by: record.release)
-        return zip(found, whole.parts).flatMap { withRepairs($0, of: $1, in: record) }
-    }
-
-    /// The changes of one write, with the workloads that a running rollback of its target's release repairs.
-    func withRepairs(_ changes: [TargetChange], of part: ObjectWrite, in write: AgentWrite) -> [TargetChange] {
-        guard let name = part.stored?.helmRelease, !changes.isEmpty else { return changes }
-        let release = HelmCommands.Release(user: write.review.user, namespace: write.namespace, name: name)
-        var changes: [TargetChange] = changes
-        changes[0].state.repairedWorkloads = context.helmCommands.repairedWorkloads(of: release, at: context.now())
-        return changes
-    }
-
     /// The approved Helm command that includes a write without having it as a step: the deletion or the second run of one of its
     /// hooks, or the return of one of its objects after it has failed.
     ///
@@ -158,12 +137,6 @@ extension WriteJudge {
             }
             return (verdict, input)
         }
-    }
-}
-
-extension JSONValue {
-    fileprivate var helmRelease: String? {
-        self[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue
     }
 }
 
