@@ -28,9 +28,10 @@ extension EffectSearch {
             add(.workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service", isOwnWork: isDeletion)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
+            let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }
             add(
                 .workLost,
-                "\(onlyRemoves ? "removes" : "changes") port \(port) of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using",
+                "\(isKept && !onlyRemoves ? "redirects" : "removes") port \(port) of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using",
                 isOwnWork: onlyRemoves)
         } else if next != selector {
             add(.accessGained, "can send the traffic of a working Service to other pods")
