@@ -22,7 +22,7 @@ extension ContractSuite {
                   | env/\[\]/(?:name|value|valueFrom/(?:configMapKeyRef|fieldRef|resourceFieldRef).*)
                   | ports/\[\]/(?:containerPort|name|protocol) | volumeMounts/\[\]/(?:name|mountPath|readOnly|subPath)
                   | securityContext/(?:capabilities/drop/\[\]|readOnlyRootFilesystem|runAsUser|runAsGroup|runAsNonRoot)
-                  | (?:liveness|readiness|startup)Probe/(?:exec.*|httpGet/(?:path|port|scheme)|tcpSocket/port|[a-zA-Z]+)
+                  | (?:liveness|readiness|startup)Probe/(?:exec.*|httpGet/(?:path|port|scheme)|tcpSocket/port|grpc/(?:port|service)|[a-zA-Z]+)
             ))) 
             """#.filter { !$0.isWhitespace }
 
