@@ -179,6 +179,16 @@ struct PlannedDifferenceTests {
         #expect(try difference.gap == nil && difference.document(without: .removed) == ["spec": spec])
     }
 
+    @Test("the defaults of an object that a task creates fold")
+    func createdDefaults() throws {
+        let spec: JSONValue = ["progressDeadlineSeconds": 600, "replicas": 2, "revisionHistoryLimit": 10]
+        let difference = Self.read(try Self.plan(Self.deployment, nil, spec, asking: spec), task: spec)
+        #expect(
+            difference.lines.filter { $0.fold != nil }.map(\.text) == [
+                "progressDeadlineSeconds: 600", "revisionHistoryLimit: 10",
+            ])
+    }
+
     @Test("a written object is shown without the API server's defaults, and with any other value")
     func writtenDefaults() {
         func shown(_ kind: TargetKind, _ spec: JSONValue) -> String {

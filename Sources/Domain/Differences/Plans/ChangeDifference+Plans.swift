@@ -71,7 +71,13 @@ extension ChangeDifference {
 
     private static func lines(of content: [Comparison], in planned: PlannedChange) -> [Line] {
         let members = content.map { comparison in
-            let marked = planned.operation == .run ? ServerDefaults.ofTaskJob.marked(in: comparison) : comparison
+            let isWhole: Bool = planned.uid == nil || planned.operation == .delete
+            let marked: Comparison =
+                planned.operation == .run
+                ? ServerDefaults.ofTaskJob.marked(in: comparison)
+                : isWhole
+                    ? ServerDefaults(for: planned.kind).marked(in: comparison, at: "/" + planned.kind.contentField)
+                    : comparison
             return Comparison.Member(key: planned.kind.contentField, value: marked.with(planned.impliedReplicas))
         }
         return LineWriter.lines(of: [.object(members, .same)])
