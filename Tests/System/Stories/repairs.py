@@ -193,6 +193,23 @@ class RepairStory(RolloutStory):
         release, send = self.stuck_task("chat", {"nodeSelector": {"fleet": "retired"}}, "Hold")
         self.expect_repair(release, send("repair", {"nodeSelector": {"fleet": "fixed"}}))
 
+    def stuck_set(self):
+        """Kubernetes replaces the unready pod of an ordered StatefulSet only if somebody deletes it."""
+        for name, order in ("db", "OrderedReady"), ("cache", "Parallel"):
+            item = self.workload("StatefulSet", name, 1, 0, fleet="retired")
+            item["spec"]["podManagementPolicy"] = order
+            self.admin.create(item)
+            until("its pod waits", lambda item=item: self.status(item).get("replicas") == 1)
+            move = {"name": "move", "target": {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name}}
+            move["spec"] = {"template": {"spec": {"nodeSelector": {"fleet": "fixed"}}}}
+            pod = {"apiVersion": "v1", "kind": "Pod", "name": f"{name}-0"}
+            changes = [move, {"name": "replace", "operation": "Delete", "target": pod}]
+            task = self.request(name, changes=changes, onFailure="Rollback")
+            until("it has succeeded", lambda task=task: self.status(task)["phase"] == "Succeeded", 60, every=1)
+            require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
+            require(self.status(item).get("readyReplicas") == 1, "the task has not waited for the new pod")
+        self.note = "the repairs have needed no person"
+
     def stuck_task(self, name, pod, on_failure):
         """Returns a task that leaves a server without a ready pod, and a function that sends another one."""
         item = self.workload("Deployment", name, 1, 0)

@@ -32,6 +32,8 @@ package struct WorkloadState: Sendable, Hashable {
     /// The same, if a policy has the action UndoRollout for its kind. Otherwise its fields count as other actions.
     package var isUndo: Bool = false
     package var seenRevisions: SeenRevisions?
+    /// The Helm release of the target, while the requester rolls it back.
+    package var rolledBackRelease: String?
     /// In a `ReleaseRepair`: the keys that a ConfigMap can lose, or none for a Service.
     package var removableKeys: Set<String>?
 
@@ -60,6 +62,10 @@ package struct WorkloadState: Sendable, Hashable {
     package var isGranted: Bool = false
     /// Under that grant: the UIDs of its objects.
     package var grantedUIDs: Set<String>?
+
+    package func isUnreadyPod(ofSet name: String) -> Bool {
+        owner == .statefulSet && ownerName == name && !PodView(["status": status ?? [:]]).isReady
+    }
 
     /// The labels of an object before and after a change.
     package struct Relabeling: Sendable, Hashable {

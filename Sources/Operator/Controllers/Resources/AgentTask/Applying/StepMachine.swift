@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeCore
@@ -97,7 +98,9 @@ enum StepMachine {
         guard let live else { return .done }
         guard live.metadata.uid == admitted.uid else {
             // A StatefulSet gives the replacement the name of the deleted pod.
-            if admitted.kind.rawValue == "Pod", step.phase == .waiting { return .done }
+            if admitted.kind.rawValue == "Pod", step.phase == .waiting || live.state.owner == .statefulSet {
+                return .done
+            }
             return .replan("\(title) was deleted and created again after the plan was made")
         }
         if live.metadata.isBeingDeleted { return .wait("\(title) is being deleted") }

@@ -42,7 +42,7 @@ extension TaskReconciler {
                 step.record(state, next)
             }
             update = step.updateWithStep
-            guard step.isDone else { return update }
+            guard step.isDone else { return try await deletePod(blocking: step) ?? update }
         }
         if admission.checks.contains(where: { $0.change == nil }) {
             return await verify(task, update.status, now: now)
@@ -65,8 +65,7 @@ extension TaskReconciler {
 
     /// Measures the baselines of checks; nil if there is nothing to measure. Otherwise the status is written before the
     /// change, so that a restarted controller does not measure a baseline after it.
-    private func measuring(before change: String?, _ task: AgentTask, _ update: Update, now: Timestamp) async -> Update?
-    {
+    func measuring(before change: String?, _ task: AgentTask, _ update: Update, now: Timestamp) async -> Update? {
         var next = update
         let (message, isMeasured) = await measureBaselines(before: change, of: task, &next.status, now: now)
         if let message {
@@ -96,7 +95,7 @@ extension TaskReconciler {
         }
     }
 
-    private func applyChange(_ step: inout TaskStep) async throws {
+    func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         var action: StepAction = step.action(on: live)
         // A suspended workload counts as ready, and the ledger shows its end a moment later.

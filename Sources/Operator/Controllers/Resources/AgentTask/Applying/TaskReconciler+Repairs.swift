@@ -23,6 +23,35 @@ extension TaskReconciler {
         return nil
     }
 
+    /// Starts a deletion that follows this step, and without which the step cannot finish. Nil if there is none.
+    ///
+    /// A StatefulSet that starts its pods in order never replaces an unready one, not even for a new template.
+    func deletePod(blocking step: TaskStep) async throws -> Update? {
+        let (task, update) = (step.task, step.updateWithStep)
+        guard step.admitted.kind == .statefulSet, step.admitted.operation == .apply, update.status.phase == .applying,
+            task.status.steps.contains(where: { $0.name == step.status.name && $0.phase == .waiting })
+        else { return nil }
+        let deletions: [TaskStep] = step.admission.targets.drop { $0.change != step.admitted.change }.dropFirst()
+            .prefix { $0.kind == .pod && $0.operation == .delete }
+            .compactMap { TaskStep($0, of: task, admission: step.admission, update: update, now: step.now) }
+            .filter { !$0.status.hasBegun }
+        // Until its controller has seen the template, the replacement would get the old one.
+        guard !deletions.isEmpty, let set = try await targets(of: task).live(step.change.target, fields: nil),
+            set.state.status?["observedGeneration"]?.integerValue == Int64(set.metadata.generation)
+        else { return nil }
+        for var deletion in deletions {
+            guard let pod = try await targets(of: task).live(deletion.change.target, fields: nil),
+                pod.metadata.uid == deletion.admitted.uid, pod.state.isUnreadyPod(ofSet: set.metadata.name)
+            else { continue }
+            if let measuring = await measuring(before: deletion.change.name, task, update, now: step.now) {
+                return measuring
+            }
+            try await applyChange(&deletion)
+            return deletion.updateWithStep
+        }
+        return nil
+    }
+
     private func isRepair(_ change: TaskChange, of task: AgentTask) async throws -> Bool {
         let provenance: Provenance = await approvals.evidence(on: task, .creator, task.status.approvals).provenance
         let agent: AgentEligibility = admission.agent(of: task, requestedBy: provenance)
