@@ -79,6 +79,40 @@ class FailureStory(ChartStory):
         require("metrics" not in left and "extra" not in left, f"the rollback has left: {left}")
         self.note = "the rollback has needed no person"
 
+    def moved_port(self):
+        """The failed revision has moved the Service to a port that the ready pod does not have."""
+        server, container, settings, service = self.install("RollingUpdate", ports=[{"containerPort": 80}])
+        container.update(image="example.com/model:2-bad", ports=[{"containerPort": 8080}])
+        service["spec"]["ports"][0]["targetPort"] = 8080
+        self.save(server, settings, service)
+        run("helm", "upgrade", "web", self.chart, "-n", self.name)
+        until("it is stuck", lambda: self.status(server).get("replicas") == 2)
+        text = self.helm("rollback", "web")
+        require("Rollback was a success" in text, f"helm rollback: {text}")
+        self.note = "the rollback has needed no person"
+
+    def borrowed_key(self):
+        """A person's workload without pods requires a key that the agent has added to a release."""
+        server, container, settings, service = self.install("RollingUpdate")
+        variable = {"name": "B", "valueFrom": {"configMapKeyRef": {"name": "app", "key": "b"}}}
+        settings["data"]["b"] = "2"
+        self.save(server, settings, service)
+        require("STATUS: deployed" in (text := self.helm("upgrade", "web", self.chart)), f"helm upgrade: {text}")
+        billing = self.workload("Deployment", "billing", 0, 0)
+        billing["spec"]["template"]["spec"]["containers"][0]["env"] = [variable]
+        self.person.create(billing)
+        self.expect_wait("Deployment billing")
+        self.refused(lambda: self.agent.patch(settings, {"data": {"b": None}}), "Deployment billing")
+        self.person.delete(billing)
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        # A key that only the failed revision itself requires goes with it.
+        variable["valueFrom"]["configMapKeyRef"]["key"], settings["data"]["c"] = "c", "3"
+        container.update(image="example.com/model:2-bad", env=[variable])
+        self.save(server, settings, service)
+        text = self.helm("upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
+        require("has been rolled back" in text, f"helm upgrade: {text}")
+        self.note = "only the key of the release was taken back"
+
     def edited_settings(self):
         """No revision has what a person has written into a ConfigMap by hand."""
         server, _, settings, service = self.install("Recreate", options=["--server-side=false"])

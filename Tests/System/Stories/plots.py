@@ -136,6 +136,8 @@ NAMED = {
     **{name: Plot("repair", name) for name in ("retried-release", "manual-rollout", "moving-task", "removing-task")},
     **{name: Plot("write", name) for name in ("owner-chain", "owned-parts", "exchanged-dependent", "relative-budget")},
     **{name: Plot("failure", name) for name in ("added-port", "added-settings", "edited-settings", "adopted-key")},
+    **{name: Plot("failure", name) for name in ("moved-port", "borrowed-key")},
+    "stuck-set": Plot("repair", "stuck-set"),
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

@@ -171,5 +171,6 @@ package enum WrittenContent {
 
 extension JSONValue {
     /// For a whole object.
+    package var helmRelease: String? { self[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue }
     package var isHelmHook: Bool { self[path: "metadata", "annotations", WrittenContent.hookAnnotation] != nil }
 }

@@ -64,7 +64,7 @@ package struct AgentAudit: Sendable, Hashable {
         guard chartKinds.contains(change.kind), let direct = change.direct,
             !direct.otherFields.contains(where: { $0.to == "kubernetes.io/service-account-token" })
         else { return false }
-        return direct.verb == .create || change.isHelmHook || change.isManagedByHelm
+        return direct.verb == .create || change.isHelmHook || change.labels["app.kubernetes.io/managed-by"] == "Helm"
     }
 
     func mayCover(_ kind: TargetKind, in namespace: String) -> Bool {

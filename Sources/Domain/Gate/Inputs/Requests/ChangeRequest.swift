@@ -224,7 +224,10 @@ extension TargetChange: NamedChange {
             WrittenContent.hookAnnotation] != nil
     }
 
-    var isManagedByHelm: Bool { labels["app.kubernetes.io/managed-by"] == "Helm" }
+    /// Whether the rollback that makes this change also takes back the other object.
+    func isRolledBack(with other: JSONValue) -> Bool {
+        state.rolledBackRelease != nil && other.helmRelease == state.rolledBackRelease
+    }
 
     var createsHook: Bool { direct?.verb == .create && isHelmHook }
 

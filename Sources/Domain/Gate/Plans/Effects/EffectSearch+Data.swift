@@ -44,24 +44,19 @@ extension EffectSearch {
         let removed: [String] = change.removedKeys
         guard !removed.isEmpty else { return }
         let pods: [PodView] = pods().filter { !$0.isFinished && Self.mentions(change.target, in: $0.spec) }
-        let cronJobs: [JSONValue] = (answer(to: .cronJobs) ?? []).filter {
-            Self.mentions(change.target, in: $0["spec"])
-        }
+        let workloads: [(kind: TargetKind, object: JSONValue)] = workloadsUsingConfigMap()
         let users: [String] =
             pods.map { pod in pod.workload.map { "\($0.kind) \($0.name)" } ?? "pod \(pod.name)" }
-            + cronJobs.map { "CronJob \(Self.name(of: $0))" }
+            + workloads.map { "\($0.kind.name) \(Self.name(of: $0.object))" }
         let names: String = Self.list(removed.map { $0.contains(" ") ? "?" : $0 })
         let verb: String = !isDeletion && removed.allSatisfy { change.after?[$0] != nil } ? "empties" : "removes"
         let loss: String = "\(verb) the \(removed.count == 1 ? "key" : "keys") \(names)"
         if !users.isEmpty {
             // Whoever has added a key may take it back, until a workload cannot start without it.
-            let needs: (JSONValue?) -> Bool = change.removesContent(neededBy:)
-            // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist. It restores
-            // an older one even before it restores the workloads.
+            // The rollback of a release deletes its new ConfigMap while the pods of the failed revision still exist.
             let isOwnWork: Bool =
-                (!isDeletion && change.isManagedByHelm)
-                || (!cronJobs.contains { needs($0["spec"]) }
-                    && pods.allSatisfy { !needs($0.spec) || isLeaving($0, needing: needs) })
+                !workloads.contains { keepsNeed($0.object) }
+                && pods.allSatisfy { !change.removesContent(neededBy: $0.spec) || isLeaving($0) }
             add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users)
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.
@@ -69,8 +64,24 @@ extension EffectSearch {
         }
     }
 
+    /// Those that can have no pod now, and start one later.
+    private mutating func workloadsUsingConfigMap() -> [(kind: TargetKind, object: JSONValue)] {
+        // Without a cluster, a verdict names what it assumes, and pods and CronJobs say that well enough.
+        let kinds: [TargetKind] = [.cronJob] + (answer(to: .cronJobs) == nil ? [] : [.deployment, .statefulSet])
+        return kinds.flatMap { kind in
+            (answer(to: Neighbors.Query(kind: kind.inVersion1)) ?? []).filter {
+                $0[path: "metadata", "deletionTimestamp"] == nil && Self.mentions(change.target, in: $0["spec"])
+            }.map { (kind, $0) }
+        }
+    }
+
+    /// Helm restores the keys of a ConfigMap before the workloads of its release, but deletes one after them.
+    private func keepsNeed(_ workload: JSONValue) -> Bool {
+        change.removesContent(neededBy: workload["spec"]) && (isDeletion || !change.isRolledBack(with: workload))
+    }
+
     /// Whether a pod is on its way out, and no pod that follows it will have the same need.
-    private mutating func isLeaving(_ pod: PodView, needing needs: (JSONValue?) -> Bool) -> Bool {
+    private mutating func isLeaving(_ pod: PodView) -> Bool {
         guard let (kindName, name) = pod.workload else { return pod.isBeingDeleted }
         guard let kind = Neighbors.podOwners.first(where: { $0.name == kindName }),
             let listed = answer(to: Neighbors.Query(kind: kind.inVersion1))
@@ -83,7 +94,7 @@ extension EffectSearch {
         }
         if workload[path: "metadata", "finalizers"]?.arrayValue?.contains("foregroundDeletion") == true { return true }
         let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: 1)
-        return strategy.replacesPods && strategy.partition == 0 && !needs(workload["spec"])
+        return strategy.replacesPods && strategy.partition == 0 && !keepsNeed(workload)
     }
 
     /// Whether a variable or a volume names one of these keys, and is not optional.

@@ -20,10 +20,14 @@ extension EffectSearch {
         let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
         guard !serving.isEmpty else { return }
         let lost: Int = serving.count { pod in next.isEmpty || next.contains { pod.labels[$0.key] != $0.value } }
-        // A port leads to no pod that lacks the name of its target.
-        let names: Set<JSONValue> = Set(serving.flatMap(\.portNames))
-        let used: [Int64] = removed.filter { port in port[1]?.stringValue == nil || names.contains(port[1] ?? .null) }
-            .map { $0[0]?.integerValue ?? 0 }
+        // A port leads to no pod that lacks the name of its target. A pod can serve a number without declaring it, which is only
+        // unlikely enough for a port that came with a failed release.
+        let declared: [JSONValue] = serving.flatMap(\.containerSpecs).flatMap { $0["ports"]?.arrayValue ?? [] }
+        let used: [Int64] = removed.filter { port in
+            let target: JSONValue? = port[1] ?? port[0]
+            return declared.contains { $0["name"] == target || $0["containerPort"] == target }
+                || (target?.stringValue == nil && change.state.removableKeys == nil)
+        }.map { $0[0]?.integerValue ?? 0 }
         if lost > 0 {
             add(.workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service", isOwnWork: isDeletion)
         } else if let port = used.min() {
@@ -53,14 +57,10 @@ extension EffectSearch {
                 pods(labelled: selector).contains(where: { $0.isServing && !removed.isDisjoint(with: $0.portNames) })
             else { continue }
             add(
-                .workLost, "removes a port that Service \(Self.name(of: service)) uses", isOwnWork: isOfRelease(service)
+                .workLost, "removes a port that Service \(Self.name(of: service)) uses",
+                isOwnWork: change.isRolledBack(with: service)
             )
         }
-    }
-
-    /// The rollback of a release takes back the Service together with its pods.
-    private func isOfRelease(_ service: JSONValue) -> Bool {
-        change.isManagedByHelm && service[path: "metadata", "labels", "app.kubernetes.io/managed-by"] == "Helm"
     }
 
     /// The labels of pods decide which traffic they get and may send.
@@ -97,7 +97,7 @@ extension EffectSearch {
             if selects(new) {
                 add(.accessGained, "gets a part of the traffic of Service \(name)")
             } else {
-                add(.workLost, "takes pods out of Service \(name)", isOwnWork: isOfRelease(service))
+                add(.workLost, "takes pods out of Service \(name)", isOwnWork: change.isRolledBack(with: service))
             }
         }
         for policy in answer(to: .networkPolicies) ?? [] {

@@ -66,8 +66,9 @@ final class HelmCommands: Sendable {
         }
     }
 
-    func removals(by release: Release, at now: Timestamp) -> [String: Set<String>] {
-        rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.removals } ?? [:]
+    /// Nil if no rollback is running.
+    func removals(by release: Release, at now: Timestamp) -> [String: Set<String>]? {
+        rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.removals }
     }
 
     func endRollback(of release: Release) { rollbacks.withLock { $0.removeAll { $0.release == release } } }

@@ -17,6 +17,8 @@ struct HelmPlanner: Sendable {
 
     let command: HelmRelease.Command
     let restoredRevision: Int?
+    /// Whether a rollback takes back only one revision.
+    let restoresPrevious: Bool
     /// The objects that `writes` has left out.
     private(set) var rejected: [ChangeTarget] = []
     private let client: ReadingClient
@@ -41,6 +43,7 @@ struct HelmPlanner: Sendable {
         (policies, self.namespace) = (context.cluster.policySetNow, namespace)
         (self.command, isServerSide) = (command, release.isServerSide)
         restoredRevision = command == .rollback ? release.restoredRevision : nil
+        restoresPrevious = restoredRevision == release.revision - 2
         let (before, failed, hooks) = try await manifests(before: release)
         let steps: [HelmStep] = try HelmStep.all(
             from: before, to: command == .uninstall ? [] : release.documents, failed: failed,

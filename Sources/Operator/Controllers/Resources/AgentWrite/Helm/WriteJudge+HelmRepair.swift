@@ -21,7 +21,10 @@ extension WriteJudge {
         var removals: [String: Set<String>] = [:]
         for (changes, write) in own {
             guard let change = changes.first, let stored = write.stored else { continue }
-            if change.kind == .service { removals[stored.versionName] = [] }
+            // A port of an earlier revision than the failed one can have clients.
+            if change.kind == .service, write.verb == .delete || planner.restoresPrevious {
+                removals[stored.versionName] = []
+            }
             guard change.kind == .configMap, repair.spares(workloads, by: change),
                 let failed = planner.replacedManifest(of: write.target), failed["binaryData"] == stored["binaryData"]
             else { continue }
@@ -32,13 +35,13 @@ extension WriteJudge {
         context.helmCommands.note(removals: removals, by: record.release)
     }
 
-    /// The changes of one write, with what a running rollback may remove from its target.
+    /// The changes of one write, with the running rollback of its target and what that may remove.
     func withRemovals(_ changes: [TargetChange], of part: ObjectWrite, in write: AgentWrite) -> [TargetChange] {
         guard let stored = part.stored, let name = stored.helmRelease, !changes.isEmpty else { return changes }
         let release = HelmCommands.Release(user: write.review.user, namespace: write.namespace, name: name)
+        guard let removals = context.helmCommands.removals(by: release, at: context.now()) else { return changes }
         var changes: [TargetChange] = changes
-        changes[0].state.removableKeys =
-            context.helmCommands.removals(by: release, at: context.now())[stored.versionName]
+        (changes[0].state.rolledBackRelease, changes[0].state.removableKeys) = (name, removals[stored.versionName])
         return changes
     }
 
@@ -54,10 +57,6 @@ extension WriteJudge {
 }
 
 extension JSONValue {
-    fileprivate var helmRelease: String? {
-        self[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue
-    }
-
     /// Names an object until its next write.
     fileprivate var versionName: String {
         ["uid", "resourceVersion"].map { self[path: "metadata", $0]?.stringValue ?? "" }.joined(separator: " ")
