@@ -4,6 +4,7 @@ enum Folding {
     private static let reach = 2
     /// Fewer lines are not worth the line that would stand for them.
     private static let fewest = 3
+    private static let fewestDefaults: Int = 2
 
     static func folded(_ lines: [ChangeDifference.Line], keeping pinned: Set<Int>) -> [ChangeDifference.Line] {
         var isShown = lines.indices.map { lines[$0].mark != .same || pinned.contains($0) }
@@ -24,7 +25,9 @@ enum Folding {
         var start = 0
         while start < folded.count {
             let end = folded[start...].firstIndex { $0.fold != folded[start].fold } ?? folded.count
-            if end - start < fewest { for index in start..<end { folded[index].fold = nil } }
+            if end - start < (folded[start].fold == .defaults ? fewestDefaults : fewest) {
+                for index in start..<end { folded[index].fold = nil }
+            }
             start = end
         }
         return folded

@@ -48,7 +48,8 @@ struct LineWriter {
             let isCommand = place.isCommand && items.contains { $0.mark != .same }
             for item in items {
                 let at = Place(
-                    depth: place.inner, label: [Piece(text: "- ")], inner: place.inner + 1, isCommand: isCommand)
+                    depth: place.inner, label: [Piece(text: "- ")], inner: place.inner + 1, isDefault: place.isDefault,
+                    isCommand: isCommand)
                 if isCommand { pinned.insert(lines.count) }
                 write(item, at: at)
             }

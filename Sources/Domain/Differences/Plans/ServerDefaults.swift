@@ -82,7 +82,8 @@ struct ServerDefaults {
             "/spec": [
                 "internalTrafficPolicy": "Cluster", "ipFamilyPolicy": "SingleStack", "sessionAffinity": "None",
                 "externalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"], "allocateLoadBalancerNodePorts": true,
-            ], "/spec/ports": ["protocol": "TCP", "targetPort": 0],
+            ], "/spec/ports": ["protocol": "TCP", "targetPort": 0, "nodePort": 0],
+            "/spec/sessionAffinityConfig/clientIP": ["timeoutSeconds": 10_800],
         ],
         "PersistentVolumeClaim": [
             "/metadata": ["finalizers": ["kubernetes.io/pvc-protection"]], "/spec": ["volumeMode": "Filesystem"],
