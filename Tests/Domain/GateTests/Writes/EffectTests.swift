@@ -264,6 +264,21 @@ struct EffectTests {
             says: "outside the cluster")
     }
 
+    @Test("moving a container's port away from its Service waits, as moving the Service does")
+    func portNumbers() throws {
+        func web(_ port: JSONValue) -> JSONValue {
+            World.web(
+                container: ["ports": [["containerPort": port]]],
+                ["spec": ["template": ["metadata": ["labels": ["app": "web"]]]]])
+        }
+        let service = Self.service.merging(patch: ["spec": ["ports": [["port": 80, "targetPort": 8_080]]]])
+        let serving = Self.pod("a", ["spec": ["containers": [["name": "web", "ports": [["containerPort": 8_080]]]]]])
+        let away = ObjectWrite(from: web(8_080), to: web(9_090))
+        try expect(away, among: [service, serving], says: "removes a port that Service web uses")
+        #expect(try Self.world([service, Self.pod("a")]).decide(away) == .allow)
+        #expect(try Self.world([service, serving]).decide(ObjectWrite(from: web(9_090), to: web(8_080))) == .allow)
+    }
+
     @Test("the port of a container may be renamed unless a Service uses the name")
     func portNames() throws {
         func web(_ port: JSONValue) -> JSONValue {

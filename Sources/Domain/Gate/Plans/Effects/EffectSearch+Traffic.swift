@@ -22,10 +22,10 @@ extension EffectSearch {
         let lost: Int = serving.count { pod in next.isEmpty || next.contains { pod.labels[$0.key] != $0.value } }
         // A port leads to no pod that lacks the name of its target. A pod can serve a number without declaring it, which is only
         // unlikely enough for a port that came with a failed release.
-        let declared: [JSONValue] = serving.flatMap(\.containerSpecs).flatMap { $0["ports"]?.arrayValue ?? [] }
+        let declared: Set<JSONValue> = Set(serving.flatMap(\.targetPorts))
         let used: [Int64] = removed.filter { port in
             let target: JSONValue? = port[1] ?? port[0]
-            return declared.contains { $0["name"] == target || $0["containerPort"] == target }
+            return declared.contains(target ?? .null)
                 || (target?.stringValue == nil && change.state.removableKeys == nil)
         }.map { $0[0]?.integerValue ?? 0 }
         if lost > 0 {
@@ -42,19 +42,20 @@ extension EffectSearch {
         }
     }
 
-    /// A Service can refer to a port by its name, and then loses the pods that no longer have it.
-    mutating func searchPortNames() {
-        func names(_ spec: JSONValue?) -> Set<JSONValue> { Set(PodView.template(in: spec).portNames) }
-        let removed: Set<JSONValue> = names(change.before).subtracting(names(change.after))
+    /// A Service loses the pods that no longer have the name of its target port, and most likely those that drop its number.
+    mutating func searchPorts() {
+        let removed: Set<JSONValue> = PodView.template(in: change.before).targetPorts.subtracting(
+            PodView.template(in: change.after).targetPorts)
         guard !isDeletion, !removed.isEmpty, let labels = podLabels?.before else { return }
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            let targets: [JSONValue] = (service[path: "spec", "ports"]?.arrayValue ?? []).compactMap {
-                $0["targetPort"]
-            }
+            let targets: Set<JSONValue> = removed.intersection(
+                (service[path: "spec", "ports"]?.arrayValue ?? []).compactMap {
+                    $0["targetPort"] ?? $0["port"]
+                })
             guard !selector.isEmpty, selector.allSatisfy({ labels[$0.key] == $0.value }),
-                !removed.isDisjoint(with: targets),
-                pods(labelled: selector).contains(where: { $0.isServing && !removed.isDisjoint(with: $0.portNames) })
+                !targets.isEmpty,
+                pods(labelled: selector).contains(where: { $0.isServing && !targets.isDisjoint(with: $0.targetPorts) })
             else { continue }
             add(
                 .workLost, "removes a port that Service \(Self.name(of: service)) uses",
@@ -186,5 +187,12 @@ extension DecodedChange {
         let isHost: Bool =
             parent == "hostPath" || last == "hostPort" || steps.suffix(3).starts(with: ["capabilities", "add"])
         return isSwitch || isHost ? "gives access to the node" : nil
+    }
+}
+
+extension PodView {
+    /// The names and the numbers by which a Service can refer to its ports.
+    fileprivate var targetPorts: Set<JSONValue> {
+        Set(portNames + containerSpecs.flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["containerPort"] })
     }
 }

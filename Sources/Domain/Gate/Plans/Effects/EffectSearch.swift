@@ -71,7 +71,7 @@ struct EffectSearch {
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
-            searchPortNames()
+            searchPorts()
         }
     }
 
