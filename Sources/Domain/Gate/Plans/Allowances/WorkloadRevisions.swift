@@ -35,7 +35,8 @@ package struct WorkloadRevisions: Sendable {
                 created: object[path: "metadata", "creationTimestamp"]?.stringValue ?? "",
                 isReused: object[path: "metadata", "annotations", "deployment.kubernetes.io/revision-history"] != nil,
                 annotations: object[path: "metadata", "annotations"],
-                minReadySeconds: object[path: "spec", "minReadySeconds"].podCount ?? 0)
+                minReadySeconds: object[path: "spec", "minReadySeconds"].podCount ?? 0,
+                replicas: object[path: "spec", "replicas"].podCount ?? 0)
         }
         all = revisions.sorted { $0.number < $1.number }
         let latest = Array(all.suffix(2))
@@ -55,6 +56,18 @@ package struct WorkloadRevisions: Sendable {
         /// A ReplicaSet has those that its Deployment had.
         let annotations: JSONValue?
         let minReadySeconds: Int
+        let replicas: Int
+    }
+
+    /// If a rollout has one earlier ReplicaSet left: the total of which Kubernetes takes both sizes to be shares. Otherwise nil.
+    func totalOfPair(with current: Set<String>) -> Int? {
+        let active: [Revision] = all.filter { $0.replicas > 0 }
+        let totals: [Int] = active.compactMap {
+            $0.annotations?["deployment.kubernetes.io/max-replicas"]?.stringValue.flatMap { Int($0) }
+        }
+        guard active.count(where: { !current.contains($0.name) }) == 1, active.count <= 2, totals.count == active.count
+        else { return nil }
+        return Set(totals).count == 1 ? totals.first : nil
     }
 
     var haveMinReadySeconds: Bool { all.contains { $0.minReadySeconds > 0 } }

@@ -25,6 +25,7 @@ struct PodLoss {
 
     var ready: Int { pods.count(where: \.isReady) }
     var stopsAll: Bool { turnover.remaining == 0 && baseline.remaining > 0 }
+    fileprivate var isExact: Bool { isCertain && !turnover.isBound }
     fileprivate var condition: String { isCertain ? "" : " at the minimum of its autoscaler" }
 }
 
@@ -66,7 +67,7 @@ extension EffectSearch {
 
     /// Nil if the workload keeps working.
     func outage(in loss: PodLoss) -> String? {
-        let stops: String = loss.isCertain ? "stops" : "can stop"
+        let stops: String = loss.isExact ? "stops" : "can stop"
         if loss.stopsAll {
             let pods: String = loss.ready == 1 ? "its only ready pod" : "its \(loss.ready) ready pods"
             return switch loss.cause {
@@ -134,7 +135,7 @@ extension EffectSearch {
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
         guard left < needed, unasked.isEmpty else { return }
-        let leaves: String = loss.isCertain && loss.cause != .rollout ? "leaves" : "can leave"
+        let leaves: String = loss.isExact && loss.cause != .rollout ? "leaves" : "can leave"
         add(
             .workLost,
             "\(leaves) \(PlannedEffect.shortage(max(0, left))) \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"

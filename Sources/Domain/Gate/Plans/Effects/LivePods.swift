@@ -12,6 +12,8 @@ struct LivePods {
     private var duplicates: Int = 0
     /// The ready pods of a Deployment that may not have been ready for `minReadySeconds`.
     private var young: Int = 0
+    /// See `WorkloadRevisions.totalOfPair`.
+    private var totalOfPair: Int?
 
     /// For a workload whose status is all that is known, or needs to be: so many ready pods of its present template.
     init(ready count: Int, of change: TargetChange) {
@@ -28,6 +30,7 @@ struct LivePods {
         let before: Set<String> =
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
+        totalOfPair = revisions.totalOfPair(with: before)
         let waits: Bool = change.before?["minReadySeconds"].podCount ?? 0 > 0
         if change.kind == .deployment, waits || revisions.haveMinReadySeconds {
             let isKnown: Bool = change.state.isStatusCurrent || !waits
@@ -94,7 +97,11 @@ struct LivePods {
         let old: Int = max(
             1, pods.count, replicas + RolloutStrategy(of: .deployment, rolling, replicas: replicas).surge)
         let new: Int = size + RolloutStrategy(of: .deployment, spec, replicas: size).surge
-        return new < old ? result.leaving(atMost: rollout.remaining * new / old, of: pods) : result
+        guard new < old else { return result }
+        // It rounds each share, and takes what is then too much from the largest ReplicaSet. Among two, that only affects a half.
+        let isPair: Bool =
+            !rollsFirst && change.state.isStatusCurrent && totalOfPair == old
+        return result.leaving(atMost: (rollout.remaining * new + (isPair ? (old - 1) / 2 : 0)) / old, of: pods)
     }
 
     /// A Deployment first removes its outdated pods that are not available, from the oldest revision on. So the young pods of a

@@ -18,6 +18,8 @@ struct PodTurnover {
     private(set) var stopped: [Pod]
     /// The fewest ready pods at any time.
     private(set) var remaining: Int
+    /// Whether that number is only a bound, which Kubernetes need not reach even if no new pod becomes ready.
+    private(set) var isBound: Bool = false
 
     init(stopping stopped: [Pod], remaining: Int) { (self.stopped, self.remaining) = (stopped, remaining) }
 
@@ -49,7 +51,10 @@ struct PodTurnover {
 
     /// The same if no more than `count` of the ready pods are certain to stay.
     func leaving(atMost count: Int, of pods: [Pod]) -> PodTurnover {
-        count < remaining ? PodTurnover(stopping: pods.filter(\.isReady), remaining: max(0, count)) : self
+        guard count < remaining else { return self }
+        var bound: PodTurnover = PodTurnover(stopping: pods.filter(\.isReady), remaining: max(0, count))
+        bound.isBound = true
+        return bound
     }
 }
 
