@@ -20,6 +20,8 @@ extension ChangeRequest {
                     return false
                 }
                 return switch found.effect.type {
+                case .dataLost where change.kind == .configMap && change.operation == .delete:
+                    !plan.workloadsCreated(before: change).isSuperset(of: found.users) || found.reachesOthers
                 // The data of an object that the task has created goes with it.
                 case .dataLost: found.reachesOthers || change.operation != .delete
                 case .workLost: found.reachesOthers || !planned.contains { $0.grant != nil }
@@ -29,5 +31,13 @@ extension ChangeRequest {
             if let found { return "its rollback \(found.effect.text)" }
         }
         return nil
+    }
+}
+
+extension PlanStatus {
+    /// Named as in `FoundEffect.users`. A rollback goes backward, so it has yet to delete them.
+    fileprivate func workloadsCreated(before change: TargetChange) -> Set<String> {
+        let earlier: [PlannedChange] = changes.prefix { $0.kind != change.kind || $0.target != change.target }
+        return Set(earlier.filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
     }
 }
