@@ -135,3 +135,50 @@ class FailureStory(ChartStory):
         self.break_release(server, settings, service)
         self.expect_wait("removes the key b")
         self.note = "the required key has stayed"
+
+    def added_worker(self):
+        """Helm deletes a ConfigMap before the workload that reads it, in a rollback and in an upgrade."""
+        server, container, settings, service = self.install("RollingUpdate")
+        worker, extra = self.workload("Deployment", "worker", 1, 0), make("ConfigMap", "extra", self.name)
+        worker["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "extra"}}]
+        container["image"], extra["data"] = "example.com/model:2-bad", {"c": "3"}
+        self.save(server, settings, service, worker, extra)
+        text = self.helm("upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
+        require("has been rolled back" in text, f"helm upgrade: {text}")
+
+        container["image"] = "example.com/model:1"
+        self.save(server, settings, service, worker, extra)
+        require("STATUS: deployed" in (text := self.helm("upgrade", "web", self.chart)), f"helm upgrade: {text}")
+        self.refused(lambda: self.agent.delete(extra), "in use by Deployment worker")
+        for number in 3, 4:
+            (self.chart / f"templates/{number}.yaml").unlink()
+        text = self.helm("upgrade", "web", self.chart)
+        left = run("kubectl", "get", "deployments,configmaps", "-n", self.name, "-oname")
+        require("STATUS: deployed" in text and "worker" not in left and "extra" not in left, f"{text}{left}")
+        self.note = "both commands have needed no person"
+
+    def added_replicas(self):
+        """Kubernetes rounds the share of each ReplicaSet, so the working one keeps the pods that the budget needs."""
+        spec = {"minAvailable": 2, "selector": {"matchLabels": {"role": "web"}}}
+        server, budget = self.workload("Deployment", "web", 2, 0), make("PodDisruptionBudget", "web", self.name)
+        self.save(server, budget | {"spec": spec})
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        server["spec"]["replicas"] = 5
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server)
+        require("STATUS: deployed" in (text := self.helm("upgrade", "web", self.chart)), f"helm upgrade: {text}")
+        stuck = {"replicas": 7, "readyReplicas": 4, "observedGeneration": 2}
+        until("it is stuck", lambda: stuck.items() <= self.status(server).items())
+        working = self.serving_pods()
+        require("Rollback was a success" in (text := self.helm("rollback", "web")), f"helm rollback: {text}")
+        until("it is restored", lambda: self.status(server)["replicas"] == 2 and len(self.serving_pods()) == 2)
+        require(self.serving_pods() <= working, "the rollback has stopped pods that the budget needs")
+        self.note = "the rollback has needed no person"
+
+    def serving_pods(self):
+        pods = [pod for pod in self.observer.pods.all(self.name) if "deletionTimestamp" not in pod["metadata"]]
+        return {
+            pod["metadata"]["uid"]
+            for pod in pods
+            if pod["metadata"]["labels"]["role"] == "web" and not pod["spec"]["containers"][0]["image"].endswith("-bad")
+        }

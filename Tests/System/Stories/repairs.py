@@ -297,17 +297,44 @@ class RepairStory(RolloutStory):
     def rolled_back_replica(self):
         """The same for the rollback of a task."""
         item, lose_first = self.grown_set()
-        check = self.workload("Job", "check", size=1, gpus=0)["spec"] | {"backoffLimit": 0}
         grow = {"target": {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db"}, "spec": {"replicas": 2}}
-        test = {"operation": "Run", "target": {"apiVersion": "batch/v1", "kind": "Job", "name": "check"}, "spec": check}
-        task = self.request("grow", changes=[grow | {"name": "grow"}, test | {"name": "check"}], onFailure="Rollback")
-        until("the check runs", lambda: self.observer.running(self.name, "check"))
-        lose_first()
-        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
-        self.world.kubelets.finish(pod, code=1)
+        task = self.fail_task(grow, meanwhile=lose_first)
         until("it keeps the replica", lambda: "stops its only ready pod" in self.status(task)["message"], 60, every=1)
         require(self.admin.get(item)["spec"]["replicas"] == 2, "the rollback has removed the replica")
         self.note = "the last ready pod has stayed"
+
+    def fail_task(self, *changes, meanwhile):
+        """Returns a task that has made the changes, and rolls them back because its last step has failed."""
+        check = self.workload("Job", "check", size=1, gpus=0)["spec"] | {"backoffLimit": 0}
+        test = {"operation": "Run", "target": {"apiVersion": "batch/v1", "kind": "Job", "name": "check"}, "spec": check}
+        steps = [change | {"name": f"step-{number}"} for number, change in enumerate([*changes, test])]
+        task = self.request("failing", changes=steps, onFailure="Rollback")
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        meanwhile()
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=1)
+        return task
+
+    def needed_settings(self):
+        """The rollback of a task deletes the ConfigMaps that it has created, except one that a person's workload reads."""
+
+        def reader(name, size):
+            item = self.workload("Deployment", name, size, 0)
+            item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": name}}]
+            return item
+
+        def creation(kind, name, version="v1", **content):
+            return {"target": {"apiVersion": version, "kind": kind, "name": name}} | content
+
+        maps = [creation("ConfigMap", name, data={"a": "1"}) for name in ("early", "late", "billing")]
+        early = creation("Deployment", "early", "apps/v1", spec=reader("early", 0)["spec"])
+        late = creation("Deployment", "late", "apps/v1", spec=reader("late", 1)["spec"])
+        task = self.fail_task(early, *maps, late, meanwhile=lambda: self.person.create(reader("billing", 1)))
+        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
+        left = run("kubectl", "get", "configmaps", "-n", self.name, "-oname")
+        require("billing" in left and "early" not in left and "late" not in left, f"the rollback has left: {left}")
+        require("in use by Deployment billing" in (message := self.status(task)["message"]), message)
+        self.note = "only the person's workload has kept its ConfigMap"
 
     def send_task(self, name, change):
         spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}

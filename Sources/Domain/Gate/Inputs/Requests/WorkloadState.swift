@@ -36,6 +36,8 @@ package struct WorkloadState: Sendable, Hashable {
     package var rolledBackRelease: String?
     /// In a `ReleaseRepair`: the keys that a ConfigMap can lose, or none for a Service.
     package var removableKeys: Set<String>?
+    /// The UIDs of the objects that the requester's running Helm command deletes, which can happen after this change.
+    package var deletedByCommand: Set<String> = []
 
     package var neighbors: Neighbors = Neighbors()
     /// Of the earlier changes of its request, and of other requests of the last moments.

@@ -75,9 +75,10 @@ extension EffectSearch {
         }
     }
 
-    /// Helm restores the keys of a ConfigMap before the workloads of its release, but deletes one after them.
+    /// Helm restores the keys of a ConfigMap before the workloads of its release, but deletes one after it has restored them.
     private func keepsNeed(_ workload: JSONValue) -> Bool {
-        change.removesContent(neededBy: workload["spec"]) && (isDeletion || !change.isRolledBack(with: workload))
+        change.removesContent(neededBy: workload["spec"]) && !change.state.deletedByCommand.contains(workload.objectUID)
+            && (isDeletion || !change.isRolledBack(with: workload))
     }
 
     /// Whether a pod is on its way out, and no pod that follows it will have the same need.
@@ -93,6 +94,7 @@ extension EffectSearch {
             return sets?.contains { $0.objectUID == pod.controller?.uid && $0.owners.isEmpty } == false
         }
         if workload[path: "metadata", "finalizers"]?.arrayValue?.contains("foregroundDeletion") == true { return true }
+        if change.state.deletedByCommand.contains(workload.objectUID) { return true }
         let strategy = RolloutStrategy(of: kind, workload["spec"], replicas: 1)
         return strategy.replacesPods && strategy.partition == 0 && !keepsNeed(workload)
     }

@@ -29,6 +29,7 @@ final class HelmCommands: Sendable {
     private let displaced: Mutex<[(release: Release, record: JSONValue, bytes: Int, at: Timestamp)]> = Mutex([])
     private let failures: Mutex<[(release: Release, at: Timestamp)]> = Mutex([])
     private let rollbacks: Mutex<[Rollback]> = Mutex([])
+    private let deletions: Mutex<[(release: Release, uids: Set<String>, at: Timestamp)]> = Mutex([])
 
     /// One plan for each namespace at a time, so that no namespace can take all places.
     func beginPlan(in namespace: String) -> Bool {
@@ -71,7 +72,19 @@ final class HelmCommands: Sendable {
         rollbacks.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.removals }
     }
 
-    func endRollback(of release: Release) { rollbacks.withLock { $0.removeAll { $0.release == release } } }
+    /// - Parameter uids: of the objects that a command deletes, once its plan has passed.
+    func note(deletions uids: Set<String>, by release: Release, at now: Timestamp) {
+        deletions.withLock { $0 = $0.suffix(255).filter { $0.release != release } + [(release, uids, now)] }
+    }
+
+    func deletions(by release: Release, at now: Timestamp) -> Set<String> {
+        deletions.withLock { $0.first { $0.release == release && now - $0.at < Self.rollbackTime }?.uids } ?? []
+    }
+
+    func endCommand(of release: Release) {
+        rollbacks.withLock { $0.removeAll { $0.release == release } }
+        deletions.withLock { $0.removeAll { $0.release == release } }
+    }
 
     /// The command that continues a running rollback after a refusal. Without a revision, it would return to the one that it has left.
     func rollbackCommand(of user: String, in namespace: String, at now: Timestamp) -> String? {

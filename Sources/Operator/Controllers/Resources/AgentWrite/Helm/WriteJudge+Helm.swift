@@ -45,6 +45,7 @@ extension WriteJudge {
                 refusal.advice += verdict.advice
                 return refusal
             }
+            noteDeletions(of: whole, sentWith: write)
         } catch let gap as HelmGap {
             verdict.advice = ["Interlock judges this release one object at a time: \(gap.message)"]
         }

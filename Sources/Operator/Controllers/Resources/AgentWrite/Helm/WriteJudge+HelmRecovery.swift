@@ -23,10 +23,10 @@ extension WriteJudge {
             write.review.earlierReleaseStatus != status
         {
             commands.note(write.release, hasFailed: status == "failed", at: now)
-            commands.endRollback(of: write.release)
+            commands.endCommand(of: write.release)
         }
         guard let command = write.helmCommand else { return [] }
-        if !passes { commands.endRollback(of: write.release) }
+        if !passes { commands.endCommand(of: write.release) }
         var lost: [String] = []
         let displaced: [JSONValue] = commands.takeDisplaced(of: write.release, at: now)
         // Helm stops if this mark is refused, and the controller may not change a Secret to take it back.

@@ -3,7 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// The writes of a rollback arrive one by one, so only its plan can tell which of them belong to a repair.
+/// The writes of a command arrive one by one, so only its plan can tell which of them belong together.
 extension WriteJudge {
     /// Notes what a rollback may remove if it is a `ReleaseRepair`.
     ///
@@ -35,12 +35,21 @@ extension WriteJudge {
         context.helmCommands.note(removals: removals, by: record.release)
     }
 
-    /// The changes of one write, with the running rollback of its target and what that may remove.
+    /// Helm deletes in the order of installation, so a ConfigMap goes before the workloads that read it.
+    func noteDeletions(of whole: AgentWrite, sentWith record: AgentWrite) {
+        guard !record.review.isDryRun else { return }
+        let deleted: [JSONValue] = whole.parts.filter { $0.verb == .delete }.compactMap(\.stored)
+        let uids: [String] = deleted.filter { !$0.isHelmHook }.compactMap { $0[path: "metadata", "uid"]?.stringValue }
+        context.helmCommands.note(deletions: Set(uids), by: record.release, at: context.now())
+    }
+
+    /// The changes of one write, with what the running command of its target's release removes.
     func withRemovals(_ changes: [TargetChange], of part: ObjectWrite, in write: AgentWrite) -> [TargetChange] {
         guard let stored = part.stored, let name = stored.helmRelease, !changes.isEmpty else { return changes }
         let release = HelmCommands.Release(user: write.review.user, namespace: write.namespace, name: name)
-        guard let removals = context.helmCommands.removals(by: release, at: context.now()) else { return changes }
         var changes: [TargetChange] = changes
+        changes[0].state.deletedByCommand = context.helmCommands.deletions(by: release, at: context.now())
+        guard let removals = context.helmCommands.removals(by: release, at: context.now()) else { return changes }
         (changes[0].state.rolledBackRelease, changes[0].state.removableKeys) = (name, removals[stored.versionName])
         return changes
     }
