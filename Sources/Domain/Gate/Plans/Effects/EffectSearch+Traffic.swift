@@ -162,7 +162,8 @@ extension DecodedChange {
             return [PlannedEffect(.accessGained, "hands out \(name), whose use Interlock does not guard")]
         }
         let isOverwritten: Bool = change.kind == .secret && differences.contains { $0.path == "/spec/values" }
-        return isOverwritten ? [PlannedEffect(.dataLost, "overwrites values of the Secret")] : []
+        // One digest stands for all values, so a new key changes it too.
+        return isOverwritten ? [PlannedEffect(.dataLost, "can overwrite values of the Secret")] : []
     }
 
     private func access(through field: FieldDifference) -> String? {
