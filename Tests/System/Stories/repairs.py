@@ -316,7 +316,7 @@ class RepairStory(RolloutStory):
         return task
 
     def needed_settings(self):
-        """The rollback of a task deletes the ConfigMaps that it has created, except one that a person's workload reads."""
+        """The rollback of a task deletes its new ConfigMaps, except those that a person reads or has edited."""
 
         def reader(name, size):
             item = self.workload("Deployment", name, size, 0)
@@ -326,15 +326,45 @@ class RepairStory(RolloutStory):
         def creation(kind, name, version="v1", **content):
             return {"target": {"apiVersion": version, "kind": kind, "name": name}} | content
 
-        maps = [creation("ConfigMap", name, data={"a": "1"}) for name in ("early", "late", "billing")]
+        maps = [creation("ConfigMap", name, data={"a": "1"}) for name in ("early", "late", "billing", "tenants")]
         early = creation("Deployment", "early", "apps/v1", spec=reader("early", 0)["spec"])
         late = creation("Deployment", "late", "apps/v1", spec=reader("late", 1)["spec"])
-        task = self.fail_task(early, *maps, late, meanwhile=lambda: self.person.create(reader("billing", 1)))
+
+        def use():
+            self.person.create(reader("billing", 1))
+            self.person.patch(make("ConfigMap", "tenants", self.name), {"data": {"acme": "1"}})
+
+        task = self.fail_task(early, *maps, late, meanwhile=use)
         until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
         left = run("kubectl", "get", "configmaps", "-n", self.name, "-oname")
         require("billing" in left and "early" not in left and "late" not in left, f"the rollback has left: {left}")
         require("in use by Deployment billing" in (message := self.status(task)["message"]), message)
-        self.note = "only the person's workload has kept its ConfigMap"
+        require("tenants" in left and "keys that somebody has added" in message, message)
+        self.note = "only the person's ConfigMaps have stayed"
+
+    def edited_creation(self):
+        """An agent may stop what it has created and changed itself, but not what a person has changed since."""
+
+        def release(client, item, tag):
+            containers = [{"name": "main", "image": f"example.com/model:{tag}"}]
+            patch = {"spec": {"template": {"spec": {"containers": containers}}}}
+            patiently(lambda: client.patch(item, patch, media=STRATEGIC))
+
+        own, taken = (self.workload("Deployment", name, 2, 0) for name in ("own", "taken"))
+        notes, tenants = (make("ConfigMap", name, self.name, data={"a": "1"}) for name in ("notes", "tenants"))
+        for item in own, taken, notes, tenants:
+            patiently(functools.partial(self.agent.create, item))
+        for client, server, settings in (self.agent, own, notes), (self.person, taken, tenants):
+            release(client, server, 2)
+            patiently(functools.partial(client.patch, settings, {"data": {"b": "2"}}))
+        until("both run", lambda: all(self.status(item).get("readyReplicas") == 2 for item in (own, taken)))
+        self.refused(lambda: self.agent.patch(taken, {"spec": {"replicas": 0}}), "ready pods")
+        self.refused(lambda: self.agent.delete(tenants), "deletes a ConfigMap")
+        patiently(lambda: self.agent.patch(tenants, {"data": {"c": "3"}}))
+        self.refused(lambda: self.agent.delete(tenants), "deletes a ConfigMap")
+        for item in own, notes:
+            patiently(functools.partial(self.agent.delete, item))
+        self.note = "only the agent's own work has gone unasked"
 
     def send_task(self, name, change):
         spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}

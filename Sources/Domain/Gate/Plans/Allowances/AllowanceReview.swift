@@ -64,12 +64,13 @@ struct AllowanceReview: Sendable {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         let reverting: [Offer] = offers.listing(.revert)
         if !reverting.isEmpty, decoded.hasChanges, let undoing = own.undoing { records.append(undoing) }
+        if !reverting.isEmpty || own.mayMeetBreaker, let edit = own.edit { records.append(edit) }
         if !reverting.isEmpty, decoded.hasChanges, !isRenewal, own.isReversal,
             !own.outlivesEnd(isTotalLimited: offers.contains { $0.entry.allowance.upTo?.dailyTotal != nil }),
             reverting.contains(where: { bounds.excess(of: .revert, [], over: [$0]).reasons.isEmpty })
         {
             review(.revert, decoded.differences, reverting, bounds)
-            (hasCeiling, revertsCreation) = (true, own.isCreation)
+            (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
             reviewAny(offers.listing(.any), bounds)
             return
         }

@@ -18,7 +18,7 @@ struct OwnChanges {
         guard change.operation == .delete || decoded.differences.allSatisfy(\.stopsOrShrinks) else { return setsBack }
         // With unusual options, a deletion leaves pods behind or does not wait for them.
         if change.operation == .delete, change.direct?.otherFields.isEmpty == false { return false }
-        return isCreation || setsBack
+        return isUneditedCreation || setsBack
     }
 
     /// Each change can be set back once. If the fields get the same values again, somebody else wants them so.
@@ -88,12 +88,43 @@ struct OwnChanges {
         else {
             return false
         }
-        return steps(of: .revert).contains { step in
-            let isPlanned =
-                step.name == plannedName
+        return !creations.isEmpty
+    }
+
+    /// Whether it also has the images, or the keys, that the requester has given it. Otherwise it holds somebody else's work.
+    var isUneditedCreation: Bool {
+        guard isCreation else { return false }
+        let edits: [History.Step] = steps(of: .revert).filter { $0.unmarkedName == editName }
+        // The steps of 0.4.0 have no mark.
+        return (creations + edits).contains { $0.mark == nil || $0.mark == mark(of: change.before) }
+    }
+
+    /// Notes that the requester gives its own creation other images or keys; nil if it does not.
+    var edit: History.Step? {
+        guard change.operation == .apply, change.through == nil, change.before != nil,
+            mark(of: change.before) != mark(of: change.after), isUneditedCreation
+        else { return nil }
+        return step(editName, marking: change.after)
+    }
+
+    private var creations: [History.Step] {
+        steps(of: .revert).filter { step in
+            let isPlanned: Bool =
+                step.unmarkedName == plannedName
                 && step.at.map { $0 <= change.state.createdAt ?? Timestamp(seconds: 0) } == true
-            return isPlanned || step.name == change.targetUID.map { "created \($0)" }
+            return isPlanned || step.unmarkedName == change.targetUID.map { "created \($0)" }
         }
+    }
+
+    private var editName: String { "edited \(change.targetUID ?? "")" }
+
+    /// Without variables, which a reloader writes, and without values, which a digest would help to guess.
+    private func mark(of content: JSONValue?) -> String {
+        let parts: [JSONValue] =
+            change.kind == .configMap
+            ? (content?.objectValue ?? [:]).map(\.key).sorted().map(JSONValue.string)
+            : (WorkloadEnding.pod(in: content)?["containers"]?.arrayValue ?? []).compactMap { $0["image"] }
+        return String(ContentDigest.sha256(.array(parts)).suffix(8))
     }
 
     /// The replicas without those that the requester has added without approval. What others have added since remains.
@@ -117,7 +148,9 @@ struct OwnChanges {
         // The pods that a new workload adopts are not its creator's to stop.
         if decoded.adoptsPods { return nil }
         // An object has no UID yet when its task is admitted.
-        guard change.before != nil else { return step(change.state.newUID.map { "created \($0)" } ?? plannedName) }
+        guard change.before != nil else {
+            return step(change.state.newUID.map { "created \($0)" } ?? plannedName, marking: change.after)
+        }
         // To revert an undo would repeat the change, perhaps one that was approved only once.
         let inverse: String =
             change.state.restoresRevision
@@ -143,6 +176,10 @@ struct OwnChanges {
         return "changed \(ContentDigest.sha256(content).suffix(32))"
     }
 
+    private func step(_ name: String, marking content: JSONValue?) -> History.Step {
+        step("\(name)\(History.Step.markSeparator)\(mark(of: content))")
+    }
+
     /// It counts toward no rate.
     private func step(_ name: String) -> History.Step {
         var step = History.Step(.operation(.revert), by: request, at: context.now)
@@ -154,14 +191,21 @@ struct OwnChanges {
 extension History {
     /// Lets the agent revert a creation whose stored attempt has another UID than the one that was judged.
     mutating func moveCreation(from old: String, to new: String) {
-        guard var step = steps.first(where: { $0.isOwnChange && $0.name == "created \(old)" }) else { return }
+        guard var step = steps.first(where: { $0.isOwnChange && $0.unmarkedName == "created \(old)" }) else { return }
         self = filter { !$0.isOwnChange || $0.name != step.name }
-        step.name = "created \(new)"
+        step.name = step.name?.replacing(old, with: new)
         record([step])
     }
 }
 
 extension History.Step {
+    /// No name of an object contains it.
+    fileprivate static let markSeparator: Character = "%"
+
+    fileprivate var unmarkedName: String? { name.map { String($0.prefix { $0 != Self.markSeparator }) } }
+    /// The digest of what the requester has put into its own object.
+    fileprivate var mark: String? { name?.split(separator: Self.markSeparator).dropFirst().first.map(String.init) }
+    /// An edit of a creation counts too.
     var isOwnCreation: Bool { isOwnChange && name?.hasPrefix("changed ") == false }
 }
 

@@ -14,6 +14,9 @@ extension ChangeRequest {
                     stored.filter { !budgets.contains(EffectSearch.name(of: $0)) })
             }
             let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
+            if planned.contains(where: change.deletesAddedKeys) {
+                return "its rollback deletes keys that somebody has added"
+            }
             let decoded = DecodedChange(change)
             let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
                 guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
@@ -39,5 +42,13 @@ extension PlanStatus {
     fileprivate func workloadsCreated(before change: TargetChange) -> Set<String> {
         let earlier: [PlannedChange] = changes.prefix { $0.kind != change.kind || $0.target != change.target }
         return Set(earlier.filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
+    }
+}
+
+extension TargetChange {
+    /// A plan can omit keys, but it counts them.
+    fileprivate func deletesAddedKeys(afterCreation planned: PlannedChange) -> Bool {
+        operation == .delete
+            && removedKeys.count > planned.differences.count { $0.path.hasPrefix("/data/") } + (planned.omitted ?? 0)
     }
 }
