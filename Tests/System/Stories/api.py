@@ -26,7 +26,7 @@ VERSIONS = {
     "karpenter.sh/v1": "NodePool NodeClaim",
     "karpenter.kwok.sh/v1alpha1": "KWOKNodeClass",
 }
-PLURALS = {"GuardPolicy": "guardpolicies", "KWOKNodeClass": "kwoknodeclasses"}
+PLURALS = {"Endpoints": "endpoints", "GuardPolicy": "guardpolicies", "KWOKNodeClass": "kwoknodeclasses"}
 # What went wrong in the background. It fails the run.
 crashes = []
 

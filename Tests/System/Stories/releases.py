@@ -87,6 +87,26 @@ class ReleaseStory(Team):
         token = make("Secret", "token", self.name, {"annotations": {"kubernetes.io/service-account.name": "hook"}})
         token["type"] = "kubernetes.io/service-account-token"
         self.refused(lambda: self.agent.create(token), "the token of a service account")
+        if self.is_audit:
+            self.expect_other_kinds()
+
+    def expect_other_kinds(self):
+        """An agent that is already at work has roles for kinds that no starter policy names."""
+        run("kubectl", "create", "role", "earlier", "--verb=*", "--resource=endpoints", "-n", self.name)
+        run("kubectl", "create", "rolebinding", "earlier", "--role=earlier", "--user", self.name, "-n", self.name)
+        self.render(1, "get")
+        for port in 5432, 5433, None:
+            subsets = [{"addresses": [{"ip": "192.0.2.1"}], "ports": [{"port": port}]}]
+            content = json.dumps(make("Endpoints", "db", self.name, subsets=subsets)) if port else ""
+            (self.chart / "templates/other.yaml").write_text(content)
+            self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        other = self.person.create(make("Endpoints", "other", self.name))
+        self.refused(lambda: self.agent.delete(other), "no policy allows")
+        # The audit of a namespace opens nothing outside of it.
+        run("kubectl", "create", "clusterrole", self.name, "--verb=create", "--resource=priorityclasses")
+        run("kubectl", "create", "clusterrolebinding", self.name, "--clusterrole", self.name, "--user", self.name)
+        command = "kubectl", "create", "priorityclass", self.name, "--as", self.name, "--as-group", "ai-agents"
+        until("the class is denied", lambda: "no policy allows" in run(*command, check=False), every=1)
 
 
 class ChartStory(ReleaseStory):

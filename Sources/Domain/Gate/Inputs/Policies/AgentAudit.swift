@@ -50,7 +50,8 @@ package struct AgentAudit: Sendable, Hashable {
     }
 
     func covers(_ change: TargetChange, of request: ChangeRequest) -> Bool {
-        (kinds.contains(change.kind) || isOfChart(change)) && covers(request) && match.answer(for: change) == .surely
+        (kinds.contains(change.kind) || (!request.isClusterScoped && isOfChart(change))) && covers(request)
+            && match.answer(for: change) == .surely
     }
 
     func covers(_ kind: TargetKind, of request: ChangeRequest) -> Bool { kinds.contains(kind) && covers(request) }
@@ -59,9 +60,10 @@ package struct AgentAudit: Sendable, Hashable {
         request.agent?.isEnabled == true && match.answer(for: request) == .surely
     }
 
-    /// Most charts have a service account, so an audit that denied it would fail their releases.
+    /// Most charts have a service account, and many a kind such as ServiceMonitor. An audit that denied them would fail their releases.
     private func isOfChart(_ change: TargetChange) -> Bool {
-        guard chartKinds.contains(change.kind), let direct = change.direct,
+        let isOrdinary: Bool = !chartKinds.isEmpty && !change.kind.isOwn && ProtectedKinds.reason(change.kind) == nil
+        guard isOrdinary || chartKinds.contains(change.kind), let direct = change.direct, direct.verb != .connect,
             !direct.otherFields.contains(where: { $0.to == "kubernetes.io/service-account-token" })
         else { return false }
         return direct.verb == .create || change.isHelmHook || change.labels["app.kubernetes.io/managed-by"] == "Helm"

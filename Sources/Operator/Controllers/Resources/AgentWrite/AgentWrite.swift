@@ -37,6 +37,7 @@ struct AgentWrite: Sendable {
         task = Self.task(for: [write], titled: nil, of: review, agent: sender.agentName, in: sender.namespace)
         request = cluster.planner(in: sender.namespace).request(
             for: .write(uid: review.uid, as: task), by: sender.requester, changes: [write.change(named: Self.name)])
+        request.isClusterScoped = review.key.namespace.isEmpty
     }
 
     /// This write as the request for the writes that it announces.

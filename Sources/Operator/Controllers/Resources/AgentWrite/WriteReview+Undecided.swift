@@ -55,8 +55,10 @@ extension WriteReview {
             operation: operation == "DELETE" || subresource == "eviction" ? .delete : .apply, before: nil, after: nil)
         change.direct = DirectChange(verb: .update)
         change.unprovenLabels.others = "the object was not read"
-        return cluster.planner(in: sender.namespace).request(
+        var request: ChangeRequest = cluster.planner(in: sender.namespace).request(
             for: .object(uid: uid), by: sender.requester, changes: [change])
+        request.isClusterScoped = key.namespace.isEmpty
+        return request
     }
 }
 
