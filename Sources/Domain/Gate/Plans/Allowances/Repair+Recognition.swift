@@ -50,14 +50,15 @@ extension EffectSearch {
     private func hasTemplate(of spec: JSONValue) -> Bool {
         guard let template = spec["jobTemplate"] else { return false }
         let others: [FieldDifference] = change.direct?.otherFields ?? []
-        var written: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        let original: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        var written: JSONValue? = original
         let isOfTask: Bool = change.operation == .run && change.direct == nil
         if isOfTask { written = written?.objectValue.map { .object(JobTemplate.prepared($0, on: nil)) } }
         let hasSameSpec: Bool = JSONDifference.between(before: written, after: change.after).allSatisfy {
             // Where the author has left it out, a task and the API server fill in different values.
             if isOfTask, $0.path.hasSuffix("/terminationMessagePolicy") { return true }
             // A policy can require an end that the template does not have.
-            return $0.from == nil
+            return original?[String($0.path.dropFirst())] == nil
                 && ($0.path == "/activeDeadlineSeconds"
                     || Repair.jobDefaults[$0.path]?.contains($0.to ?? .null) == true)
         }
