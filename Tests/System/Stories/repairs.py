@@ -362,9 +362,47 @@ class RepairStory(RolloutStory):
         self.refused(lambda: self.agent.delete(tenants), "deletes a ConfigMap")
         patiently(lambda: self.agent.patch(tenants, {"data": {"c": "3"}}))
         self.refused(lambda: self.agent.delete(tenants), "deletes a ConfigMap")
+        # The person's pods still run, so the agent's earlier image does not make them its own.
+        release(self.agent, taken, 1)
+        self.refused(lambda: self.agent.delete(taken), "deletes a Deployment")
         for item in own, notes:
             patiently(functools.partial(self.agent.delete, item))
         self.note = "only the agent's own work has gone unasked"
+
+    def own_run(self):
+        """An agent may delete its CronJob together with the runs that it has started, but not with a person's."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        nightly["spec"]["schedule"] = "0 3 29 2 *"
+        patiently(lambda: self.agent.create(nightly))
+        start = "kubectl", "create", "job", "--from=cronjob/nightly", "-n", self.name
+        with self.world.uptime:
+            until(
+                "it is started",
+                lambda: "created" in run(*start, "own", "--as", self.name, "--as-group", "ai-agents", check=False),
+                every=1,
+            )
+        run(*start, "other")
+        until("both run", lambda: self.observer.running(self.name, "nightly") == 2)
+        self.refused(lambda: self.agent.delete(nightly), "started by hand")
+        run("kubectl", "delete", "job", "other", "-n", self.name)
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        patiently(lambda: self.agent.delete(nightly))
+        self.note = "only the person's run has held it"
+
+    def added_deadline(self):
+        """A task may add a deadline to the template of a CronJob, as a direct write may."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        job = nightly["spec"]["jobTemplate"]["spec"]
+        job["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "database"}}]
+        nightly["spec"]["schedule"] = "0 3 29 2 *"
+        job.pop("activeDeadlineSeconds", None)
+        self.admin.create(nightly)
+        target = {"apiVersion": "batch/v1", "kind": "Job", "name": "now"}
+        status = self.decided(
+            "now", {"operation": "Run", "target": target, "spec": job | {"activeDeadlineSeconds": 600}}
+        )
+        require(status["verdict"]["decision"] == "Allow", status["message"])
+        self.note = "the run has needed no person"
 
     def send_task(self, name, change):
         spec = {"agent": "bot", "objective": "Repair it", "justification": "It has failed"}

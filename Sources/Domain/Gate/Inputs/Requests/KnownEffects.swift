@@ -30,6 +30,8 @@ struct FoundEffect: Sendable, Hashable {
     var users: [String] = []
     /// Whether it stops workloads that are no part of the target, which not even a grant allows.
     var reachesOthers: Bool = false
+    /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
+    var jobUIDs: [String] = []
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
     /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.

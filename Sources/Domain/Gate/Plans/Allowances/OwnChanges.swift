@@ -93,18 +93,19 @@ struct OwnChanges {
 
     /// Whether it also has the images, or the keys, that the requester has given it. Otherwise it holds somebody else's work.
     var isUneditedCreation: Bool {
-        guard isCreation else { return false }
+        guard isCreation, !steps(of: .revert).contains(where: { $0.name == takeoverName }) else { return false }
         let edits: [History.Step] = steps(of: .revert).filter { $0.unmarkedName == editName }
         // The steps of 0.4.0 have no mark.
         return (creations + edits).contains { $0.mark == nil || $0.mark == mark(of: change.before) }
     }
 
-    /// Notes that the requester gives its own creation other images or keys; nil if it does not.
+    /// Notes that the requester gives its creation other images or keys; nil if it does not. If it overwrites somebody else's,
+    /// their pods can still run, so the object does not become its own again.
     var edit: History.Step? {
         guard change.operation == .apply, change.through == nil, change.before != nil,
-            mark(of: change.before) != mark(of: change.after), isUneditedCreation
+            mark(of: change.before) != mark(of: change.after), isCreation
         else { return nil }
-        return step(editName, marking: change.after)
+        return isUneditedCreation ? step(editName, marking: change.after) : step(takeoverName)
     }
 
     private var creations: [History.Step] {
@@ -116,6 +117,12 @@ struct OwnChanges {
         }
     }
 
+    /// Whether the requester has created all these objects with direct writes.
+    func hasCreated(_ uids: [String]) -> Bool {
+        Set(steps(of: .revert).compactMap(\.unmarkedName)).isSuperset(of: uids.map { "created \($0)" })
+    }
+
+    private var takeoverName: String { "taken \(change.targetUID ?? "")" }
     private var editName: String { "edited \(change.targetUID ?? "")" }
 
     /// Without variables, which a reloader writes, and without values, which a digest would help to guess.

@@ -45,7 +45,7 @@ final class DecodedChange: @unchecked Sendable {
     /// For other kinds than Interlock's own.
     private(set) var actions: [AllowedAction.Found] = []
     private(set) var allowances: AllowanceReview = AllowanceReview()
-    private var found: [FoundEffect] = []
+    private(set) var found: [FoundEffect] = []
     private(set) var repair: Repair?
     /// See `accompaniesRepair(with:)`.
     private(set) var accompaniesRepair: Bool = false
@@ -133,6 +133,7 @@ final class DecodedChange: @unchecked Sendable {
             found.filter {
                 let isOwn: Bool = review.revertsCreation ? $0.isOwnWork : $0.isLossOfAdded(by: change)
                 if $0.isOwnWork, accompaniesRepair { return false }
+                if !$0.jobUIDs.isEmpty, review.revertsJobs { return false }
                 return !(isOwn && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)
             }.map(\.effect) + gainedAccess(through: unlisted)
     }

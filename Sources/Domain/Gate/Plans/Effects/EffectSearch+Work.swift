@@ -97,10 +97,17 @@ extension EffectSearch {
                 && change.state.grantedUIDs?.contains(job.objectUID) != true
         }
         if !others.isEmpty {
+            let budgets: [JSONValue] = answer(to: .budgets) ?? []
+            let isHeld: Bool = others.contains { job in
+                job.hasKeepAnnotation
+                    || budgets.contains {
+                        $0[path: "spec", "selector"].selects(PodView.template(in: job["spec"]).labels)
+                    }
+            }
             add(
                 .workLost,
                 "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))",
-                dependents: others.map { "Job \(Self.name(of: $0))" })
+                dependents: others.map { "Job \(Self.name(of: $0))" }, jobUIDs: isHeld ? [] : others.map(\.objectUID))
         }
         // A grant accepts no loss from this deletion, but no budget holds the work of a grant.
         guard !change.runningJobs.isEmpty, change.state.grantedUIDs?.contains(uid) != true else { return }

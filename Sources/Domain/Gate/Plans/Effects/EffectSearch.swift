@@ -102,7 +102,7 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = []
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
@@ -110,7 +110,8 @@ struct EffectSearch {
         if !found.contains(where: { $0.effect == effect }) {
             found.append(
                 FoundEffect(
-                    effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers))
+                    effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers,
+                    jobUIDs: jobUIDs))
         }
     }
 
