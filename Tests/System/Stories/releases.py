@@ -831,13 +831,16 @@ class ChartStory(ReleaseStory):
     def rolled_rollback(self):
         """Only the automatic rollback requires approval, and another upgrade would outdate that."""
         self.web["spec"]["template"]["metadata"]["annotations"] = {"rollme": "{{randAlphaNum 8}}"}
-        spec = {"selector": self.web["spec"]["selector"]["matchLabels"], "ports": [{"name": "http", "port": 80}]}
-        service = make("Service", "web", self.name, spec=spec)
-        self.save(self.web, service)
+        settings = make("ConfigMap", "app", self.name, data={"a": "1"})
+        self.save(self.web, settings)
         self.install_under_limit(1)
+        # The rollback removes a key that a person's workload requires.
+        billing, key = self.workload("Deployment", "billing", 0, 0), {"configMapKeyRef": {"name": "app", "key": "b"}}
+        billing["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "B", "valueFrom": key}]
+        self.person.create(billing)
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
-        spec["ports"].append({"name": "metrics", "port": 9090})
-        self.save(self.web, service)
+        settings["data"]["b"] = "2"
+        self.save(self.web, settings)
         text = self.helm("upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
         require("allowed once: helm rollback web 1 -n" in text, f"helm upgrade: {text}")
         self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", text)[1], self.name))

@@ -83,7 +83,7 @@ class RolloutStory(Team):
         self.admin.create(item)
         until("its pod is ready", lambda: self.status(item).get("readyReplicas"))
         self.set_image(self.agent, item)
-        self.refused(lambda: self.set_image(self.agent, item, "3-bad"), "stops its only ready pod")
+        self.refused(lambda: self.set_image(self.agent, item, "3-bad"), "can stop its only ready pod")
         self.set_image(self.agent, item, "1")
         self.note = "the ready pod stayed"
 
