@@ -115,7 +115,7 @@ def main():
                 world.is_restart_near = True
                 if not wait(told, timeout=SETTLING).not_done:
                     break
-                with world.uptime:
+                with world.uptime.alone():
                     world.restart_controller()
             for name in (name for name in names if name in ALONE):
                 told.append(pool.submit(tell, world, name, turn))

@@ -10,6 +10,7 @@ import subprocess
 import threading
 import time
 from collections import deque
+from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -21,6 +22,34 @@ from queues import start_kueue
 ROOT = Path(__file__).resolve().parents[3]
 
 
+class Uptime:
+    """The controller does not restart while a story holds this."""
+
+    # The controller plans as many Helm commands at a time.
+    PLACES = 3
+
+    def __init__(self):
+        self.turn, self.places = threading.Lock(), threading.Semaphore(self.PLACES)
+
+    def __enter__(self):
+        with self.turn:
+            self.places.acquire()
+
+    def __exit__(self, *_):
+        self.places.release()
+
+    @contextmanager
+    def alone(self):
+        """Waits for the present holders, and keeps all others waiting."""
+        with self.turn:
+            for _ in range(self.PLACES):
+                self.places.acquire()
+            try:
+                yield
+            finally:
+                self.places.release(self.PLACES)
+
+
 class World:
     abridged = ROOT / "Sources/Base/CDataFiles/data/crds"
 
@@ -28,8 +57,7 @@ class World:
         os.environ["KUBECONFIG"] = str(folder / "kubeconfig")
         self.program, self.folder, self.admin = program, folder, Client(folder, "setup")
         self.processes, self.messages, self.outages = {}, [], []
-        # The controller does not restart while a story holds this.
-        self.uptime = threading.Lock()
+        self.uptime = Uptime()
         self.discarded, self.is_restart_near = deque(), False
         self.webhook_port, self.metrics_port = free_port(), free_port()
 

@@ -443,7 +443,7 @@ class WriteStory(Team):
         address = f"127.0.0.1:{self.world.webhook_port}"
         context = ssl.create_default_context(cafile=self.world.folder / "pki/ca.crt")
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-        with self.world.uptime, contextlib.ExitStack() as stack:
+        with self.world.uptime.alone(), contextlib.ExitStack() as stack:
             # The API server can reuse a connection for the write, so each new one must get an answer, too.
             for count in range(600):
                 connection = http.client.HTTPSConnection(address, timeout=30, context=context)
