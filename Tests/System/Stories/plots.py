@@ -138,7 +138,7 @@ NAMED = {
     **{name: Plot("failure", name) for name in ("added-port", "added-settings", "edited-settings", "adopted-key")},
     **{name: Plot("failure", name) for name in ("moved-port", "borrowed-key", "added-worker", "added-replicas")},
     **{name: Plot("repair", name) for name in ("stuck-set", "needed-settings", "edited-creation")},
-    **{name: Plot("repair", name) for name in ("own-run", "added-deadline")},
+    **{name: Plot("repair", name) for name in ("own-run", "added-deadline", "retired-side", "spare-side")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

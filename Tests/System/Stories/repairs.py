@@ -315,6 +315,36 @@ class RepairStory(RolloutStory):
         self.world.kubelets.finish(pod, code=1)
         return task
 
+    def switch_sides(self, meanwhile):
+        """A task moves a person's Service to new pods, and fails. Returns the side that it selects, and the message."""
+        blue, green = self.server("blue", 1, gpus=0), self.workload("Deployment", "green", 1, 0)
+        spec = {"selector": blue["spec"]["selector"]["matchLabels"], "ports": [{"port": 80}]}
+        service = self.person.create(make("Service", "chat", self.name, spec=spec))
+        start = {"target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "green"}, "spec": green["spec"]}
+        switch = {"target": {"apiVersion": "v1", "kind": "Service", "name": "chat"}}
+        switch["spec"] = {"selector": green["spec"]["selector"]["matchLabels"]}
+        task = self.fail_task(start, switch, meanwhile=lambda: meanwhile(blue))
+        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
+        return self.admin.get(service)["spec"]["selector"]["role"], self.status(task)["message"]
+
+    def retired_side(self):
+        """A person has stopped the earlier pods, so the rollback would leave the Service without any."""
+
+        def retire(blue):
+            self.person.patch(blue, {"spec": {"replicas": 0}})
+            until("blue is gone", lambda: not self.observer.existing(self.name, "blue"))
+
+        side, message = self.switch_sides(retire)
+        require(side == "green" and "selects none that is ready" in message, f"the Service selects {side}: {message}")
+        require("green" in run("kubectl", "get", "deployments", "-n", self.name, "-oname"), message)
+        self.note = "the Service has kept its ready pod"
+
+    def spare_side(self):
+        side, message = self.switch_sides(lambda _: None)
+        left = run("kubectl", "get", "deployments", "-n", self.name, "-oname")
+        require(side == "blue" and "green" not in left, f"the Service selects {side}: {message}")
+        self.note = "the Service has returned"
+
     def needed_settings(self):
         """The rollback of a task deletes its new ConfigMaps, except those that a person reads or has edited."""
 

@@ -21,7 +21,7 @@ package struct PlannedEffect: SchemaObject {
     package static let fields: [Field<Self>] = [
         .required("type", \.type, "Kind of harm. WorkLost includes an interrupted service."),
         .required("text", \.text, "What happens, for people, such as: deletes the volume data-db-2."),
-        .optional("outage", \.isOutage, "Whether the workload keeps no ready pod."),
+        .optional("outage", \.isOutage, "Whether the target keeps no ready pod."),
         .collection("dependents", \.dependents, "Objects that are deleted with the target.", .atomicItems),
     ]
 }

@@ -29,7 +29,12 @@ extension EffectSearch {
                 || (target?.stringValue == nil && change.state.removableKeys == nil)
         }.map { $0[0]?.integerValue ?? 0 }
         if lost > 0 {
-            add(.workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service", isOwnWork: isDeletion)
+            let isOutage: Bool =
+                lost == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
+            let rest: String = isOutage ? ", and selects none that is ready now" : ""
+            add(
+                .workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service\(rest)",
+                isOwnWork: isDeletion, isOutage: isOutage)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }

@@ -4,7 +4,12 @@ import KubeCore
 /// Nobody approves the rollback of a task, so it must not lose what the same write of an agent could not.
 extension ChangeRequest {
     /// What these changes of a rollback lose, beyond the admitted plan and the work that the task has started; nil if nothing.
-    package func lossOfRollback(beyond plan: PlanStatus, under policies: PolicySet) -> String? {
+    ///
+    /// - Parameter kept: the names of the changes that the rollback has failed to take back.
+    package func lossOfRollback(beyond plan: PlanStatus, keeping kept: [String], under policies: PolicySet) -> String? {
+        let keepsSwitch: Bool = plan.changes.contains {
+            kept.contains($0.name) && $0.kind == .service && $0.updates("/spec/selector")
+        }
         // The rollback takes these back too.
         let budgets: Set<String> = Set(
             plan.changes.filter { $0.kind.name == Neighbors.Query.budgets.kind.kind }.map(\.target))
@@ -18,7 +23,16 @@ extension ChangeRequest {
                 return "its rollback deletes keys that somebody has added"
             }
             let decoded = DecodedChange(change)
+            // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
+            // Otherwise it still needs the pods that the task has started.
+            let mustServe: Bool =
+                change.kind == .service
+                ? !plan.changes(before: change).contains { $0.updates("/spec/template/metadata/labels") } : keepsSwitch
             let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
+                let stopsAll: Bool =
+                    found.effect.isOutage == true
+                    || (found.effect.type == .workLost && change.operation == .delete && change.kind != .job)
+                if mustServe, stopsAll, planned.allSatisfy({ $0.grant == nil }) { return true }
                 guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
                     return false
                 }
@@ -38,11 +52,19 @@ extension ChangeRequest {
 }
 
 extension PlanStatus {
-    /// Named as in `FoundEffect.users`. A rollback goes backward, so it has yet to delete them.
-    fileprivate func workloadsCreated(before change: TargetChange) -> Set<String> {
-        let earlier: [PlannedChange] = changes.prefix { $0.kind != change.kind || $0.target != change.target }
-        return Set(earlier.filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
+    /// A rollback goes backward, so it has yet to take them back.
+    fileprivate func changes(before change: TargetChange) -> [PlannedChange] {
+        changes.prefix { $0.kind != change.kind || $0.target != change.target }
     }
+
+    /// Named as in `FoundEffect.users`.
+    fileprivate func workloadsCreated(before change: TargetChange) -> Set<String> {
+        Set(changes(before: change).filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
+    }
+}
+
+extension PlannedChange {
+    fileprivate func updates(_ path: String) -> Bool { uid != nil && differences.contains { $0.path.hasPrefix(path) } }
 }
 
 extension TargetChange {

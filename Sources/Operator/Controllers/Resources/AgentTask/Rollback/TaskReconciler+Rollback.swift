@@ -16,6 +16,9 @@ extension TaskReconciler {
             step.startedAt = step.startedAt ?? now
             let target = admission.targets.first { $0.change == step.name }
             if let target {
+                // What a step may take back depends on the steps that have just failed.
+                var task: AgentTask = task
+                task.status.rollback?.steps = rollback.steps
                 update.outcome = try await advance(&step, target: target, digest: rollback.digest, of: task, now: now)
             } else {
                 step.phase = .failed

@@ -132,7 +132,8 @@ struct WriteGate: Sendable {
     {
         guard let plan = task.status.plan, changes.contains(where: { !$0.kind.isOwn }) else { return nil }
         let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
-        let loss: String? = request.lossOfRollback(beyond: plan, under: context.cluster.policySetNow)
+        let kept: [String] = (task.status.rollback?.steps ?? []).filter { $0.phase == .failed }.map(\.name)
+        let loss: String? = request.lossOfRollback(beyond: plan, keeping: kept, under: context.cluster.policySetNow)
         context.recentStops.settle(request, hasPassed: loss == nil)
         return loss
     }
