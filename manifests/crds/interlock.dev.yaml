@@ -1394,7 +1394,7 @@ spec:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
                               outage:
-                                description: Whether the workload keeps no ready pod.
+                                description: Whether the target keeps no ready pod.
                                 type: boolean
                               dependents:
                                 description: Objects that are deleted with the target.
@@ -8439,7 +8439,7 @@ spec:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
                               outage:
-                                description: Whether the workload keeps no ready pod.
+                                description: Whether the target keeps no ready pod.
                                 type: boolean
                               dependents:
                                 description: Objects that are deleted with the target.
@@ -11769,7 +11769,7 @@ spec:
                                 description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                 type: string
                               outage:
-                                description: Whether the workload keeps no ready pod.
+                                description: Whether the target keeps no ready pod.
                                 type: boolean
                               dependents:
                                 description: Objects that are deleted with the target.
@@ -15446,7 +15446,7 @@ spec:
                                   description: 'What happens, for people, such as: deletes the volume data-db-2.'
                                   type: string
                                 outage:
-                                  description: Whether the workload keeps no ready pod.
+                                  description: Whether the target keeps no ready pod.
                                   type: boolean
                                 dependents:
                                   description: Objects that are deleted with the target.
