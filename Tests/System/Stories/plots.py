@@ -139,6 +139,8 @@ NAMED = {
     **{name: Plot("failure", name) for name in ("moved-port", "borrowed-key", "added-worker", "added-replicas")},
     **{name: Plot("repair", name) for name in ("stuck-set", "needed-settings", "edited-creation")},
     **{name: Plot("repair", name) for name in ("own-run", "added-deadline", "retired-side", "spare-side")},
+    **{name: Plot("repair", name) for name in ("adopted-side", "replaced-side", "own-service", "adopted-standby")},
+    **{name: Plot("repair", name) for name in ("extended-creation", "double-run")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

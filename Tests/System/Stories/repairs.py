@@ -10,6 +10,12 @@ from team import patiently
 STRATEGIC = "strategic-merge-patch+json"
 
 
+def change_of(item):
+    """The change of a task that creates the object."""
+    target = {"apiVersion": item["apiVersion"], "kind": item["kind"], "name": item["metadata"]["name"]}
+    return {"target": target, "spec": item["spec"]}
+
+
 class RepairStory(RolloutStory):
     def break_release(self, name, strategy, served=5):
         """A release without the Secret takes a server down. Returns functions that write it and its predecessor."""
@@ -318,14 +324,10 @@ class RepairStory(RolloutStory):
     def switch_sides(self, meanwhile):
         """A task moves a person's Service to new pods, and fails. Returns the side that it selects, and the message."""
         blue, green = self.server("blue", 1, gpus=0), self.workload("Deployment", "green", 1, 0)
-        spec = {"selector": blue["spec"]["selector"]["matchLabels"], "ports": [{"port": 80}]}
-        service = self.person.create(make("Service", "chat", self.name, spec=spec))
-        start = {"target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "green"}, "spec": green["spec"]}
-        switch = {"target": {"apiVersion": "v1", "kind": "Service", "name": "chat"}}
-        switch["spec"] = {"selector": green["spec"]["selector"]["matchLabels"]}
-        task = self.fail_task(start, switch, meanwhile=lambda: meanwhile(blue))
-        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
-        return self.admin.get(service)["spec"]["selector"]["role"], self.status(task)["message"]
+        service = self.person.create(self.serve(role="blue"))
+        switch = change_of(service) | {"spec": {"selector": {"role": "green"}}}
+        message = self.roll_back(change_of(green), switch, meanwhile=lambda: meanwhile(blue))
+        return self.admin.get(service)["spec"]["selector"]["role"], message
 
     def retired_side(self):
         """A person has stopped the earlier pods, so the rollback would leave the Service without any."""
@@ -344,6 +346,97 @@ class RepairStory(RolloutStory):
         left = run("kubectl", "get", "deployments", "-n", self.name, "-oname")
         require(side == "blue" and "green" not in left, f"the Service selects {side}: {message}")
         self.note = "the Service has returned"
+
+    def serve(self, **selector):
+        return make("Service", "chat", self.name, spec={"selector": selector, "ports": [{"port": 80}]})
+
+    def roll_back(self, *changes, meanwhile=lambda: None):
+        """Returns the message of a failed task, after its rollback."""
+        task = self.fail_task(*changes, meanwhile=meanwhile)
+        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
+        return self.status(task)["message"]
+
+    def point(self, service, role):
+        """Managed fields have whole seconds, so this waits for one in which no pod of the role was created."""
+        pods = self.observer.pods.all(self.name)
+        start = max(pod["metadata"]["creationTimestamp"] for pod in pods if pod["metadata"]["labels"]["role"] == role)
+        until("a second has passed", lambda: time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()) > start)
+        self.person.patch(service, {"spec": {"selector": {"role": role}}})
+
+    def adopted_side(self):
+        """A person has pointed a Service at the pods of a task."""
+        self.server("blue", 1, gpus=0)
+        service = self.person.create(self.serve(role="blue"))
+        start = change_of(self.workload("Deployment", "green", 1, 0))
+        message = self.roll_back(start, meanwhile=lambda: self.point(service, "green"))
+        require("leaves Service chat without a ready pod" in message, message)
+        require(self.observer.running(self.name, "green"), "the Service has no pod")
+        self.note = "the Service has kept its ready pod"
+
+    def replaced_side(self):
+        """A task replaces the workload of a Service. Its rollback cannot bring the deleted one back."""
+        blue, green = (self.workload("Deployment", name, 1, 0) for name in ("blue", "green"))
+        for item in blue, green:
+            item["spec"]["template"]["metadata"]["labels"] = item["spec"]["selector"]["matchLabels"] | {"app": "chat"}
+        self.person.create(self.serve(app="chat"))
+        self.person.create(blue)
+        until("blue is ready", lambda: self.status(blue).get("readyReplicas"))
+        message = self.roll_back(change_of(green), {"target": change_of(blue)["target"], "operation": "Delete"})
+        require("leaves Service chat without a ready pod" in message, message)
+        require(self.observer.running(self.name, "green"), "the Service has no pod")
+        self.note = "the Service has kept its ready pod"
+
+    def own_service(self):
+        message = self.roll_back(*map(change_of, (self.workload("Deployment", "web", 1, 0), self.serve(role="web"))))
+        require("all changes were rolled back" in message, message)
+        self.note = "the workload has gone with its Service"
+
+    def adopted_standby(self):
+        """An agent may stop a workload that it has woken, until a person points a Service at it."""
+        woken, adopted = (self.person.create(self.workload("Deployment", name, 0, 0)) for name in ("woken", "adopted"))
+        service = self.person.create(self.serve(role="woken"))
+        for item in woken, adopted:
+            patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": 1}}))
+        until("both run", lambda: all(self.status(item).get("readyReplicas") for item in (woken, adopted)))
+        patiently(lambda: self.agent.patch(woken, {"spec": {"replicas": 0}}))
+        self.point(service, "adopted")
+        self.refused(lambda: self.agent.patch(adopted, {"spec": {"replicas": 0}}), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"
+
+    def extended_creation(self):
+        """A binary key, an init container and a selector are a person's work too."""
+        web, service = self.workload("Deployment", "web", 1, 0), self.serve(role="web")
+        certificates = make("ConfigMap", "certificates", self.name, data={"a": "1"})
+        for item in web, service, certificates:
+            patiently(functools.partial(self.agent.create, item))
+        self.server("theirs", 1, gpus=0)
+        setup = {"initContainers": [{"name": "setup", "image": "example.com/setup:1"}]}
+        self.person.patch(web, {"spec": {"template": {"spec": setup}}})
+        self.person.patch(service, {"spec": {"selector": {"role": "theirs"}}})
+        self.person.patch(certificates, {"binaryData": {"trust.jks": "YQ=="}})
+        for item in web, service, certificates:
+            self.refused(functools.partial(self.agent.delete, item), f"deletes a {item['kind']}")
+        self.note = "each deletion has waited"
+
+    def double_run(self):
+        """Two tasks are admitted before either starts its run of a CronJob that forbids overlaps."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        nightly["spec"] |= {"schedule": "0 3 29 2 *", "concurrencyPolicy": "Forbid"}
+        spec = nightly["spec"]["jobTemplate"]["spec"]
+        spec["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "database"}}]
+        self.person.create(nightly)
+        runs = [change_of(make("Job", name, self.name, spec=spec)) | {"operation": "Run"} for name in ("one", "two")]
+        tasks = [self.send_task(change["target"]["name"], change) for change in runs]
+
+        def one_waits():
+            return any(
+                status.get("phase") == "AwaitingApproval" or "no concurrent runs" in status.get("message", "")
+                for status in map(self.status, tasks)
+            )
+
+        until("one runs and one waits", lambda: self.observer.running(self.name, "nightly") and one_waits(), 60)
+        require(len(run("kubectl", "get", "jobs", "-n", self.name, "-oname").split()) == 1, "both have started")
+        self.note = "one run has waited"
 
     def needed_settings(self):
         """The rollback of a task deletes its new ConfigMaps, except those that a person reads or has edited."""

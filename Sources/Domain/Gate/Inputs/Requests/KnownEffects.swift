@@ -26,12 +26,13 @@ struct FoundEffect: Sendable, Hashable {
     var isOwnWork: Bool = false
     /// For an effect on another workload: the beginning of its text, which names that workload.
     var cause: String = ""
-    /// For a ConfigMap: the workloads that use it, such as `Deployment web`.
+    /// The workloads that use a ConfigMap, or the Service of a workload, such as `Deployment web`.
     var users: [String] = []
     /// Whether it stops workloads that are no part of the target, which not even a grant allows.
     var reachesOthers: Bool = false
-    /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
-    var jobUIDs: [String] = []
+    /// The other objects that suffer, if their creator could also delete them: the Jobs that were started by hand and go with
+    /// their CronJob, or a Service that loses its last pods.
+    var neighborUIDs: [String] = []
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
     /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.

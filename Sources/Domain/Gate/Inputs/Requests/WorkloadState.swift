@@ -47,6 +47,8 @@ package struct WorkloadState: Sendable, Hashable {
     /// For a hook: the effects of deleting the earlier one with its name, which Helm does first.
     var replacementEffects: [FoundEffect] = []
     var createdAt: Timestamp?
+    /// For a ConfigMap, whose content is otherwise only its `data`.
+    var hasBinaryData: Bool = false
     /// For a direct creation: the UID that the API server has given the object.
     package var newUID: String?
 
@@ -95,6 +97,7 @@ package struct WorkloadState: Sendable, Hashable {
         replicas = object[path: "spec", "replicas"]?.integerValue.map { Int(min(max(0, $0), 1 << 20)) }
         resourceVersion = object[path: "metadata", "resourceVersion"]?.stringValue
         createdAt = object[path: "metadata", "creationTimestamp"]?.stringValue.flatMap(Timestamp.init(parsing:))
+        hasBinaryData = object["binaryData"]?.objectValue?.isEmpty == false
         managers = ObjectManagers(of: object)
         let controller = Self.controller(in: object[path: "metadata", "ownerReferences"])
         owner = controller?.kind

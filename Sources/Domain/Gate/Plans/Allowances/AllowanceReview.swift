@@ -34,8 +34,8 @@ struct AllowanceReview: Sendable {
     private(set) var hasCeiling: Bool = false
     /// Whether it stops or shrinks an object that the requester has created.
     private(set) var revertsCreation: Bool = false
-    /// Whether it has also started all Jobs of `FoundEffect.jobUIDs`.
-    private(set) var revertsJobs: Bool = false
+    /// Whether it has also created all objects of `FoundEffect.neighborUIDs`.
+    private(set) var revertsNeighbors: Bool = false
     private var listed: Set<AllowedAction> = []
 
     /// Whether a grant covers the change instead.
@@ -73,7 +73,8 @@ struct AllowanceReview: Sendable {
         {
             review(.revert, decoded.differences, reverting, bounds)
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
-            revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
+            revertsNeighbors =
+                (revertsCreation || change.operation != .delete) && decoded.found.allSatisfy(own.hasCreatedNeighbors)
             reviewAny(offers.listing(.any), bounds)
             return
         }

@@ -91,9 +91,10 @@ struct OwnChanges {
         return !creations.isEmpty
     }
 
-    /// Whether it also has the images, or the keys, that the requester has given it. Otherwise it holds somebody else's work.
+    /// Whether it also has the images, the keys or the selector that the requester has given it. Otherwise it holds somebody else's work.
     var isUneditedCreation: Bool {
-        guard isCreation, !steps(of: .revert).contains(where: { $0.name == takeoverName }) else { return false }
+        guard isCreation, !change.state.hasBinaryData, !steps(of: .revert).contains(where: { $0.name == takeoverName })
+        else { return false }
         let edits: [History.Step] = steps(of: .revert).filter { $0.unmarkedName == editName }
         // The steps of 0.4.0 have no mark.
         return (creations + edits).contains { $0.mark == nil || $0.mark == mark(of: change.before) }
@@ -117,9 +118,11 @@ struct OwnChanges {
         }
     }
 
-    /// Whether the requester has created all these objects with direct writes.
-    func hasCreated(_ uids: [String]) -> Bool {
-        Set(steps(of: .revert).compactMap(\.unmarkedName)).isSuperset(of: uids.map { "created \($0)" })
+    /// Whether the requester has created all objects of `FoundEffect.neighborUIDs`. A task records only the name of a Service.
+    func hasCreatedNeighbors(of found: FoundEffect) -> Bool {
+        let names = Set(steps(of: .revert).compactMap(\.unmarkedName))
+        return names.isSuperset(of: found.neighborUIDs.map { "created \($0)" })
+            || found.users.contains { names.contains("planned " + $0.replacing(" ", with: "/")) }
     }
 
     private var takeoverName: String { "taken \(change.targetUID ?? "")" }
@@ -128,9 +131,14 @@ struct OwnChanges {
     /// Without variables, which a reloader writes, and without values, which a digest would help to guess.
     private func mark(of content: JSONValue?) -> String {
         let parts: [JSONValue] =
-            change.kind == .configMap
-            ? (content?.objectValue ?? [:]).map(\.key).sorted().map(JSONValue.string)
-            : (WorkloadEnding.pod(in: content)?["containers"]?.arrayValue ?? []).compactMap { $0["image"] }
+            switch change.kind {
+            case .configMap: (content?.objectValue ?? [:]).map(\.key).sorted().map(JSONValue.string)
+            case .service:
+                (content?["selector"].texts ?? [:]).map { "\($0.key)=\($0.value)" }.sorted().map(JSONValue.string)
+            default:
+                ["containers", "initContainers"].flatMap { WorkloadEnding.pod(in: content)?[$0]?.arrayValue ?? [] }
+                    .compactMap { $0["image"] }
+            }
         return String(ContentDigest.sha256(.array(parts)).suffix(8))
     }
 

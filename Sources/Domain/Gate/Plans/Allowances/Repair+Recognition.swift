@@ -41,8 +41,15 @@ extension EffectSearch {
             : (answer(to: .cronJobs) ?? []).filter { $0[path: "metadata", "name"] == owner }
         return cronJobs.contains { cronJob in
             // A suspended CronJob is often a template that only a person should start, and one that forbids overlaps means it.
-            guard let spec = cronJob["spec"], spec["suspend"] != true, hasTemplate(of: spec) else { return false }
-            return spec["concurrencyPolicy"] ?? "Allow" == "Allow" || !hasUnfinishedJob(cronJob)
+            guard let spec = cronJob["spec"], hasTemplate(of: spec) else { return false }
+            if spec["suspend"] == true {
+                runObstacle = "CronJob \(Self.name(of: cronJob)) is suspended"
+            } else if spec["concurrencyPolicy"] ?? "Allow" != "Allow", hasUnfinishedJob(cronJob) {
+                runObstacle = "CronJob \(Self.name(of: cronJob)) allows no concurrent runs, and one has not finished"
+            } else {
+                return true
+            }
+            return false
         }
     }
 

@@ -69,6 +69,35 @@ extension EffectSearch {
         }
     }
 
+    /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
+    /// at them since, or its other workloads have no ready pod left.
+    mutating func searchEmptiedServices() {
+        guard hasOutage, isDeletion || change.after?["replicas"].podCount == 0 else { return }
+        func selects(_ selector: [String: String], _ spec: JSONValue?) -> Bool {
+            let labels: [String: String] = PodView.template(in: spec).labels
+            return !selector.isEmpty && selector.allSatisfy { labels[$0.key] == $0.value }
+        }
+        for service in answer(to: .services) ?? [] {
+            let selector: [String: String] = service[path: "spec", "selector"].texts
+            guard selects(selector, change.before), !change.isRolledBack(with: service) else { continue }
+            let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
+                answer(to: Neighbors.Query(kind: $0.inVersion1)) ?? []
+            }.contains { $0.objectUID != change.targetUID && selects(selector, $0["spec"]) }
+            let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
+            guard !serving.isEmpty, serving.allSatisfy(isOfTarget) else { continue }
+            let name: String = Self.name(of: service)
+            emptiedServices.append(name)
+            let start: Timestamp? = serving.compactMap(\.createdAt).min()
+            let isPointedLater: Bool = FieldWriter.all(of: service).contains {
+                $0.owns(["spec", "selector"]) && $0.hasWritten(after: start)
+            }
+            guard isShared || isPointedLater else { continue }
+            add(.workLost, Self.emptying(name), users: ["Service \(name)"], neighborUIDs: [service.objectUID])
+        }
+    }
+
+    static func emptying(_ service: String) -> String { "leaves Service \(service) without a ready pod" }
+
     /// The labels of pods decide which traffic they get and may send.
     mutating func searchSelectors() {
         guard TargetKind.ofOperators.contains(change.kind) else {

@@ -16,6 +16,10 @@ struct EffectSearch {
     /// Whether it deletes a pod or a Job that has finished or never started.
     private(set) var isCleanup: Bool = false
     private(set) var repair: Repair?
+    /// For a Job with the template of a CronJob: why it may not run now.
+    var runObstacle: String?
+    /// The Services whose last ready pods it stops, together with its whole workload.
+    var emptiedServices: [String] = []
     /// What other changes must know about this one.
     var stop: PodStop?
     /// The same for the workloads that a reloader restarts because of it.
@@ -72,6 +76,7 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchPorts()
+            searchEmptiedServices()
         }
     }
 
@@ -102,7 +107,7 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = []
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], neighborUIDs: [String] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
@@ -111,7 +116,7 @@ struct EffectSearch {
             found.append(
                 FoundEffect(
                     effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers,
-                    jobUIDs: jobUIDs))
+                    neighborUIDs: neighborUIDs))
         }
     }
 
@@ -175,6 +180,8 @@ extension PolicySet {
             && EffectSearch(DecodedChange(change), under: self).found.contains { $0.effect.type == .dataLost }
     }
 
+    package var allowsRunsOfCronJobs: Bool { allows(.repair, on: .job) }
+
     /// Whether it creates a hook whose predecessor can have pods or data. Other objects are back a moment later.
     package func mayReplaceWork(_ change: TargetChange) -> Bool {
         change.createsHook && (change.kind == .claim || workloadKinds[change.kind]?.isFree == false)
@@ -219,7 +226,7 @@ extension PolicySet {
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
         if let query = change.adoptionQuery, change.state.neighbors.answers[query] == nil { return [query] }
-        let mayBeRun: Bool = change.kind == .job && change.before == nil && allows(.repair, on: .job)
+        let mayBeRun: Bool = change.kind == .job && change.before == nil && allowsRunsOfCronJobs
         if mayBeRun, change.state.neighbors.answers[.cronJobs] == nil { return [.cronJobs] }
         return change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
     }

@@ -7,8 +7,9 @@ extension ChangeRequest {
     ///
     /// - Parameter kept: the names of the changes that the rollback has failed to take back.
     package func lossOfRollback(beyond plan: PlanStatus, keeping kept: [String], under policies: PolicySet) -> String? {
-        let keepsSwitch: Bool = plan.changes.contains {
-            kept.contains($0.name) && $0.kind == .service && $0.updates("/spec/selector")
+        // The pods that served before the task may not be back, or their Service may not select them.
+        let isIncomplete: Bool = plan.changes.contains {
+            kept.contains($0.name) && [.service, .deployment, .statefulSet, .daemonSet].contains($0.kind)
         }
         // The rollback takes these back too.
         let budgets: Set<String> = Set(
@@ -22,17 +23,22 @@ extension ChangeRequest {
             if planned.contains(where: change.deletesAddedKeys) {
                 return "its rollback deletes keys that somebody has added"
             }
-            let decoded = DecodedChange(change)
+            let search = EffectSearch(DecodedChange(change), under: policies)
+            let isGranted: Bool = planned.contains { $0.grant != nil }
+            let pending: [PlannedChange] = plan.changes(before: change)
+            let leaving: [String] = pending.filter {
+                $0.kind == .service && ($0.uid == nil || $0.updates("/spec/selector"))
+            }.map(\.target)
+            if isIncomplete, !isGranted, let service = search.emptiedServices.first(where: { !leaving.contains($0) }) {
+                return "its rollback \(EffectSearch.emptying(service))"
+            }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
-            // Otherwise it still needs the pods that the task has started.
             let mustServe: Bool =
-                change.kind == .service
-                ? !plan.changes(before: change).contains { $0.updates("/spec/template/metadata/labels") } : keepsSwitch
-            let found: FoundEffect? = EffectSearch(decoded, under: policies).found.first { found in
-                let stopsAll: Bool =
-                    found.effect.isOutage == true
-                    || (found.effect.type == .workLost && change.operation == .delete && change.kind != .job)
-                if mustServe, stopsAll, planned.allSatisfy({ $0.grant == nil }) { return true }
+                change.kind == .service && !isGranted
+                && !pending.contains { $0.updates("/spec/template/metadata/labels") }
+            let found: FoundEffect? = search.found.first { found in
+                if mustServe, found.effect.isOutage == true { return true }
+                if leaving.contains(where: { found.users == ["Service \($0)"] }) { return false }
                 guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
                     return false
                 }
@@ -41,7 +47,7 @@ extension ChangeRequest {
                     !plan.workloadsCreated(before: change).isSuperset(of: found.users) || found.reachesOthers
                 // The data of an object that the task has created goes with it.
                 case .dataLost: found.reachesOthers || change.operation != .delete
-                case .workLost: found.reachesOthers || !planned.contains { $0.grant != nil }
+                case .workLost: found.reachesOthers || !isGranted
                 case .accessGained, .unknown: false
                 }
             }
@@ -70,7 +76,7 @@ extension PlannedChange {
 extension TargetChange {
     /// A plan can omit keys, but it counts them.
     fileprivate func deletesAddedKeys(afterCreation planned: PlannedChange) -> Bool {
-        operation == .delete
-            && removedKeys.count > planned.differences.count { $0.path.hasPrefix("/data/") } + (planned.omitted ?? 0)
+        let written: Int = planned.differences.count { $0.path.hasPrefix("/data/") } + (planned.omitted ?? 0)
+        return operation == .delete && (removedKeys.count > written || state.hasBinaryData)
     }
 }

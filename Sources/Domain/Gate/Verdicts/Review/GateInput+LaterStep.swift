@@ -74,6 +74,13 @@ extension GateInput {
         return nil
     }
 
+    /// Why a Job that only the action `Repair` allows may not start now; nil if it may.
+    package var runObstacle: String? {
+        guard !context.policies.audits(request) else { return nil }
+        return changes.filter { $0.repair == nil && !$0.unlisted.isEmpty && $0.allowances.waivers.isEmpty }
+            .compactMap { EffectSearch($0, under: context.policies).runObstacle }.first
+    }
+
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
     package var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }

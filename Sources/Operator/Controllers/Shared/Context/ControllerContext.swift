@@ -17,7 +17,11 @@ struct ControllerContext: Sendable {
     let recentRequests: RecentRequests = RecentRequests()
     let recentStops: RecentStops = RecentStops()
     let helmCommands: HelmCommands = HelmCommands()
-    let grantTurns: GrantTurns = GrantTurns()
+    /// For the writes under grants, and the measuring of those grants. Each of them writes the grant's status with its resource
+    /// version, which is what makes them safe. The turns only keep a hundred parallel writes from failing on each other.
+    let grantTurns: NamespaceTurns = NamespaceTurns()
+    /// For the creation of the Jobs of tasks.
+    let jobTurns: NamespaceTurns = NamespaceTurns()
     let reviewedUsers: ReviewedUsers = ReviewedUsers()
     let regressionWarnings: RegressionWarnings = RegressionWarnings()
     let orphanedRegressions: OrphanedRegressions = OrphanedRegressions()

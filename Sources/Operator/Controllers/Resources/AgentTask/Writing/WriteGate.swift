@@ -20,6 +20,14 @@ struct WriteGate: Sendable {
 
     /// Finds out what the API server would store, asks the gate about that, and writes it.
     func perform(_ write: GatedWrite, for task: AgentTask, at now: Timestamp) async throws -> WriteResult {
+        guard case .job = write else { return try await checkAndSend(write, for: task, at: now) }
+        // Two runs of one CronJob must see each other.
+        return try await context.jobTurns.lock(of: task.key.namespace).withLock {
+            try await checkAndSend(write, for: task, at: now)
+        }
+    }
+
+    private func checkAndSend(_ write: GatedWrite, for task: AgentTask, at now: Timestamp) async throws -> WriteResult {
         let agent = admission.agent(of: task)
         let fresh = fresh.flatMap { $0.covers(write, at: context.now()) ? $0 : nil }
         let access = TargetAccess(task: task.key, context: context, marksTargets: true, dryRuns: fresh?.dryRuns)
@@ -48,6 +56,9 @@ struct WriteGate: Sendable {
             let result = try await newHarm(of: prepared.changes, for: task, by: agent.known, at: now)
         {
             return result
+        }
+        if case .job = write, let reason = try await obstacle(toRunning: prepared.changes, of: task, at: now) {
+            return .held(reason)
         }
         if case .rollback = prepared.purpose, let loss = try await lossOfRollback(prepared.changes, of: task, at: now) {
             return .refused(loss)
@@ -127,6 +138,23 @@ struct WriteGate: Sendable {
         return result
     }
 
+    /// A task can reach the run of a CronJob after another run has started, or after a person has suspended it.
+    private func obstacle(toRunning changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
+        -> String?
+    {
+        guard let plan = task.status.plan, task.status.verdict?.decision == .allow,
+            context.cluster.policySetNow.allowsRunsOfCronJobs
+        else { return nil }
+        var request: ChangeRequest = try await withNeighbors(changes, of: task)
+        request.agent = admission.agent(of: task).known
+        do throws(NotReady) {
+            return try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(step: request, of: plan)
+                .runObstacle
+        } catch {
+            return error.description
+        }
+    }
+
     private func lossOfRollback(_ changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
         -> String?
     {
@@ -142,12 +170,17 @@ struct WriteGate: Sendable {
     private func reserveStops(of changes: [TargetChange], for task: AgentTask, at now: Timestamp) async throws
         -> ChangeRequest
     {
+        let request: ChangeRequest = try await withNeighbors(changes, of: task)
+        return context.recentStops.reserve(request, under: context.cluster.policySetNow, at: now)
+    }
+
+    private func withNeighbors(_ changes: [TargetChange], of task: AgentTask) async throws -> ChangeRequest {
         let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
         var request: ChangeRequest = admission.request(of: task, for: changes)
         for index in request.changes.indices {
             request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
         }
-        return context.recentStops.reserve(request, under: policies, at: now)
+        return request
     }
 
     /// Nil unless a grant that began after the admission keeps the step from going on.
