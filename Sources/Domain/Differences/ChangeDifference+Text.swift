@@ -31,10 +31,10 @@ extension ChangeDifference {
     package var gapText: String? { gap.map { (isVerified ? "Not shown: " : "Not verified: ") + $0 + "." } }
 
     /// As a unified difference, for models and for Markdown's `diff` blocks. Each line begins with `+`, `-`, a space, `~` for
-    /// a remark, or `!` for the gap. Only unchanged lines are left out.
+    /// a remark, or `!` for the gap. Only unchanged lines and harmless defaults are left out.
     package var unifiedLines: [String] {
         let shown = sections.flatMap { section -> [String] in
-            guard section.fold != .unchanged else { return ["  " + section.placeholder] }
+            guard section.fold == nil else { return ["  " + section.placeholder] }
             return section.lines.flatMap(\.sides).map { "\($0.mark.sign) \($0.margin)\($0.text)" }
         }
         return (hasChanges ? shown : gap == nil ? ["  no changes"] : []) + (gapText.map { ["! " + $0] } ?? [])

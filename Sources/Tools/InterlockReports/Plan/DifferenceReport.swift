@@ -22,7 +22,7 @@ package struct DifferenceReport {
         let width = min(terminal.width ?? Self.widest, Self.widest) - indent.count
         var rows: [String] = []
         for section in difference.hasChanges ? difference.sections : [] {
-            if section.fold == .unchanged {
+            if section.fold != nil {
                 rows.append(terminal.styled("  " + section.placeholder, .dim))
             } else {
                 rows += section.lines.flatMap { self.rows(of: $0, width: width) }
@@ -69,8 +69,7 @@ package struct DifferenceReport {
     }
 
     private static func style(of line: Line) -> Terminal.Style? {
-        guard line.fold == nil else { return .dim }
-        return switch line.mark {
+        switch line.mark {
         case .same: nil
         case .added: .green
         case .removed: .red
