@@ -363,12 +363,46 @@ class RepairStory(RolloutStory):
         until("a second has passed", lambda: time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()) > start)
         self.person.patch(service, {"spec": {"selector": {"role": role}}})
 
+    def replace_pod(self, role):
+        def ready():
+            pods = self.observer.pods.all(self.name)
+            return {
+                pod["metadata"]["name"]
+                for pod in pods
+                if pod["metadata"]["labels"]["role"] == role
+                and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
+            }
+
+        (old,) = until("it is ready", ready)
+        self.person.delete(make("Pod", old, self.name))
+        until("it is replaced", lambda: ready() - {old})
+
+    def repointed_service(self):
+        """An agent's Service is no longer its own after a person has pointed it elsewhere."""
+        first, second = (self.workload("Deployment", name, 1, 0) for name in ("first", "second"))
+        service = self.serve(role="first")
+        for item in first, second, service:
+            patiently(functools.partial(self.agent.create, item))
+        until("both run", lambda: all(self.status(item).get("readyReplicas") for item in (first, second)))
+        self.point(service, "second")
+        self.refused(lambda: self.agent.delete(second), "leaves Service chat without")
+        patiently(lambda: self.agent.delete(first))
+        self.note = "only the unused workload has gone"
+
+    def exposed_creation(self):
+        web = self.workload("Deployment", "web", 1, 0)
+        patiently(lambda: self.agent.create(web))
+        self.replace_pod("web")
+        patiently(lambda: self.agent.create(self.serve(role="web")))
+        patiently(lambda: self.agent.delete(web))
+        self.note = "its own Service has not held the workload"
+
     def adopted_side(self):
         """A person has pointed a Service at the pods of a task."""
         self.server("blue", 1, gpus=0)
         service = self.person.create(self.serve(role="blue"))
         start = change_of(self.workload("Deployment", "green", 1, 0))
-        message = self.roll_back(start, meanwhile=lambda: self.point(service, "green"))
+        message = self.roll_back(start, meanwhile=lambda: (self.point(service, "green"), self.replace_pod("green")))
         require("leaves Service chat without a ready pod" in message, message)
         require(self.observer.running(self.name, "green"), "the Service has no pod")
         self.note = "the Service has kept its ready pod"
@@ -400,6 +434,7 @@ class RepairStory(RolloutStory):
         until("both run", lambda: all(self.status(item).get("readyReplicas") for item in (woken, adopted)))
         patiently(lambda: self.agent.patch(woken, {"spec": {"replicas": 0}}))
         self.point(service, "adopted")
+        self.replace_pod("adopted")
         self.refused(lambda: self.agent.patch(adopted, {"spec": {"replicas": 0}}), "leaves Service chat without")
         self.note = "the Service has kept its ready pod"
 
@@ -418,21 +453,35 @@ class RepairStory(RolloutStory):
             self.refused(functools.partial(self.agent.delete, item), f"deletes a {item['kind']}")
         self.note = "each deletion has waited"
 
-    def double_run(self):
-        """Two tasks are admitted before either starts its run of a CronJob that forbids overlaps."""
+    def exclusive_job(self):
+        """Creates a CronJob that forbids overlaps. Returns its template, which only `Repair` lets an agent run."""
         nightly = self.workload("CronJob", "nightly", 1, 0)
         nightly["spec"] |= {"schedule": "0 3 29 2 *", "concurrencyPolicy": "Forbid"}
         spec = nightly["spec"]["jobTemplate"]["spec"]
         spec["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "database"}}]
         self.person.create(nightly)
+        return spec
+
+    def suspended_run(self):
+        """A task suspends a CronJob itself, so its run must not wait for somebody to resume it."""
+        start = change_of(make("Job", "once", self.name, spec=self.exclusive_job())) | {"operation": "Run"}
+        suspend = change_of(make("CronJob", "nightly", self.name, spec={"suspend": True}))
+        spec = {"agent": "bot", "objective": "Run it by hand", "justification": "It has failed"}
+        spec["changes"] = [suspend | {"name": "suspend"}, start | {"name": "start"}]
+        task = patiently(lambda: self.agent.create(make("AgentTask", "by-hand", self.name, spec=spec)))
+        until("it asks", lambda: self.status(task).get("phase") == "AwaitingApproval", 40)
+        self.admit(task)
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        self.note = "a person has decided"
+
+    def double_run(self):
+        """Two tasks are admitted before either starts its run of a CronJob that forbids overlaps."""
+        spec = self.exclusive_job()
         runs = [change_of(make("Job", name, self.name, spec=spec)) | {"operation": "Run"} for name in ("one", "two")]
         tasks = [self.send_task(change["target"]["name"], change) for change in runs]
 
         def one_waits():
-            return any(
-                status.get("phase") == "AwaitingApproval" or "no concurrent runs" in status.get("message", "")
-                for status in map(self.status, tasks)
-            )
+            return any(self.status(task).get("phase") == "AwaitingApproval" for task in tasks)
 
         until("one runs and one waits", lambda: self.observer.running(self.name, "nightly") and one_waits(), 60)
         require(len(run("kubectl", "get", "jobs", "-n", self.name, "-oname").split()) == 1, "both have started")

@@ -1,5 +1,6 @@
 import InterlockAPI
 import JSON
+import KubeCore
 
 /// The result of an earlier search for the effects of a change.
 struct KnownEffects: Sendable, Hashable {
@@ -20,19 +21,37 @@ enum Repair: String, Sendable {
     case revision
 }
 
+/// A Service whose last ready pods stop together with their whole workload.
+struct EmptiedService: Sendable, Hashable {
+    let name: String
+    let uid: String
+    let spec: JSONValue?
+    /// Whether it also selects another workload, which has no ready pod.
+    let isShared: Bool
+    /// The last time that its selector can have changed.
+    let pointedAt: Timestamp?
+
+    /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
+    func hasComeToDepend(since start: Timestamp?) -> Bool {
+        isShared || pointedAt.map { time in start.map { $0 < time } ?? true } == true
+    }
+
+    var text: String { "leaves Service \(name) without a ready pod" }
+}
+
 struct FoundEffect: Sendable, Hashable {
     let effect: PlannedEffect
     /// Whether it only ends the target's own work, which its creator may do. Other effects reach beyond the target.
     var isOwnWork: Bool = false
     /// For an effect on another workload: the beginning of its text, which names that workload.
     var cause: String = ""
-    /// The workloads that use a ConfigMap, or the Service of a workload, such as `Deployment web`.
+    /// For a ConfigMap: the workloads that use it, such as `Deployment web`.
     var users: [String] = []
     /// Whether it stops workloads that are no part of the target, which not even a grant allows.
     var reachesOthers: Bool = false
-    /// The other objects that suffer, if their creator could also delete them: the Jobs that were started by hand and go with
-    /// their CronJob, or a Service that loses its last pods.
-    var neighborUIDs: [String] = []
+    /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
+    var jobUIDs: [String] = []
+    var service: EmptiedService?
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
     /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.

@@ -34,8 +34,10 @@ struct AllowanceReview: Sendable {
     private(set) var hasCeiling: Bool = false
     /// Whether it stops or shrinks an object that the requester has created.
     private(set) var revertsCreation: Bool = false
-    /// Whether it has also created all objects of `FoundEffect.neighborUIDs`.
-    private(set) var revertsNeighbors: Bool = false
+    /// Whether it has also started all Jobs of `FoundEffect.jobUIDs`.
+    private(set) var revertsJobs: Bool = false
+    /// The emptied Services that are the requester's own, or that return to their state before its change.
+    private(set) var revertedServices: [EmptiedService] = []
     private var listed: Set<AllowedAction> = []
 
     /// Whether a grant covers the change instead.
@@ -73,8 +75,8 @@ struct AllowanceReview: Sendable {
         {
             review(.revert, decoded.differences, reverting, bounds)
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
-            revertsNeighbors =
-                (revertsCreation || change.operation != .delete) && decoded.found.allSatisfy(own.hasCreatedNeighbors)
+            revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
+            revertedServices = decoded.found.compactMap(\.service).filter(own.mayEmpty)
             reviewAny(offers.listing(.any), bounds)
             return
         }

@@ -118,20 +118,31 @@ struct OwnChanges {
         }
     }
 
-    /// Whether the requester has created all objects of `FoundEffect.neighborUIDs`. A task records only the name of a Service.
-    func hasCreatedNeighbors(of found: FoundEffect) -> Bool {
-        let names = Set(steps(of: .revert).compactMap(\.unmarkedName))
-        return names.isSuperset(of: found.neighborUIDs.map { "created \($0)" })
-            || found.users.contains { names.contains("planned " + $0.replacing(" ", with: "/")) }
+    /// Whether the requester has created all these objects with direct writes.
+    func hasCreated(_ uids: [String]) -> Bool {
+        Set(steps(of: .revert).compactMap(\.unmarkedName)).isSuperset(of: uids.map { "created \($0)" })
+    }
+
+    /// Whether the Service has the selector that the requester has given it, or had no pods before the change that is set back.
+    func mayEmpty(_ service: EmptiedService) -> Bool {
+        let own: [History.Step] = steps(of: .revert)
+        let names: [String?] = ["created \(service.uid)", "edited \(service.uid)", "planned Service/\(service.name)"]
+        let selector: String = Self.mark(of: service.spec, .service)
+        if own.contains(where: { names.contains($0.unmarkedName) && $0.mark ?? selector == selector }) { return true }
+        let name: String = key(of: decoded.differences, from: change.state.generation)
+        let start: Timestamp? = own.filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
+        return !service.hasComeToDepend(since: start)
     }
 
     private var takeoverName: String { "taken \(change.targetUID ?? "")" }
     private var editName: String { "edited \(change.targetUID ?? "")" }
 
+    private func mark(of content: JSONValue?) -> String { Self.mark(of: content, change.kind) }
+
     /// Without variables, which a reloader writes, and without values, which a digest would help to guess.
-    private func mark(of content: JSONValue?) -> String {
+    private static func mark(of content: JSONValue?, _ kind: TargetKind) -> String {
         let parts: [JSONValue] =
-            switch change.kind {
+            switch kind {
             case .configMap: (content?.objectValue ?? [:]).map(\.key).sorted().map(JSONValue.string)
             case .service:
                 (content?["selector"].texts ?? [:]).map { "\($0.key)=\($0.value)" }.sorted().map(JSONValue.string)

@@ -228,7 +228,7 @@ extension ChangeRequest {
             let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
             earlier += own
             let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
-            if losses.allSatisfy({ $0.isOwnWork || !$0.neighborUIDs.isEmpty }) {
+            if losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
                 stops += losses.isEmpty ? own : own.map(\.onlyForBudgets)
             }
         }

@@ -85,18 +85,13 @@ extension EffectSearch {
             }.contains { $0.objectUID != change.targetUID && selects(selector, $0["spec"]) }
             let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
             guard !serving.isEmpty, serving.allSatisfy(isOfTarget) else { continue }
-            let name: String = Self.name(of: service)
-            emptiedServices.append(name)
-            let start: Timestamp? = serving.compactMap(\.createdAt).min()
-            let isPointedLater: Bool = FieldWriter.all(of: service).contains {
-                $0.owns(["spec", "selector"]) && $0.hasWritten(after: start)
-            }
-            guard isShared || isPointedLater else { continue }
-            add(.workLost, Self.emptying(name), users: ["Service \(name)"], neighborUIDs: [service.objectUID])
+            let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
+            add(
+                EmptiedService(
+                    name: Self.name(of: service), uid: service.objectUID, spec: service["spec"], isShared: isShared,
+                    pointedAt: writers.compactMap(\.time).max()))
         }
     }
-
-    static func emptying(_ service: String) -> String { "leaves Service \(service) without a ready pod" }
 
     /// The labels of pods decide which traffic they get and may send.
     mutating func searchSelectors() {

@@ -108,7 +108,7 @@ extension EffectSearch {
                 .workLost,
                 "deletes unfinished Jobs that were started by hand or are kept: \(Self.list(others.map(Self.name)))",
                 dependents: others.map { "Job \(Self.name(of: $0))" },
-                neighborUIDs: isHeld ? [] : others.map(\.objectUID))
+                jobUIDs: isHeld ? [] : others.map(\.objectUID))
         }
         // A grant accepts no loss from this deletion, but no budget holds the work of a grant.
         guard !change.runningJobs.isEmpty, change.state.grantedUIDs?.contains(uid) != true else { return }

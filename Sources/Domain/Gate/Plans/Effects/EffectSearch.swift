@@ -18,8 +18,7 @@ struct EffectSearch {
     private(set) var repair: Repair?
     /// For a Job with the template of a CronJob: why it may not run now.
     var runObstacle: String?
-    /// The Services whose last ready pods it stops, together with its whole workload.
-    var emptiedServices: [String] = []
+    private(set) var emptiedServices: [EmptiedService] = []
     /// What other changes must know about this one.
     var stop: PodStop?
     /// The same for the workloads that a reloader restarts because of it.
@@ -107,7 +106,7 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], neighborUIDs: [String] = []
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
@@ -116,8 +115,15 @@ struct EffectSearch {
             found.append(
                 FoundEffect(
                     effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers,
-                    neighborUIDs: neighborUIDs))
+                    jobUIDs: jobUIDs))
         }
+    }
+
+    /// It is an effect of its own only if the Service may not have depended on the workload from the beginning.
+    mutating func add(_ service: EmptiedService) {
+        emptiedServices.append(service)
+        guard service.hasComeToDepend(since: change.state.createdAt) else { return }
+        found.append(FoundEffect(effect: PlannedEffect(.workLost, service.text), service: service))
     }
 
     mutating func markAsCleanup() { isCleanup = true }

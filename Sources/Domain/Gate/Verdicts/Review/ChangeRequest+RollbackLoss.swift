@@ -5,8 +5,11 @@ import KubeCore
 extension ChangeRequest {
     /// What these changes of a rollback lose, beyond the admitted plan and the work that the task has started; nil if nothing.
     ///
+    /// - Parameter start: when the plan was admitted.
     /// - Parameter kept: the names of the changes that the rollback has failed to take back.
-    package func lossOfRollback(beyond plan: PlanStatus, keeping kept: [String], under policies: PolicySet) -> String? {
+    package func lossOfRollback(
+        beyond plan: PlanStatus, since start: Timestamp?, keeping kept: [String], under policies: PolicySet
+    ) -> String? {
         // The pods that served before the task may not be back, or their Service may not select them.
         let isIncomplete: Bool = plan.changes.contains {
             kept.contains($0.name) && [.service, .deployment, .statefulSet, .daemonSet].contains($0.kind)
@@ -29,16 +32,17 @@ extension ChangeRequest {
             let leaving: [String] = pending.filter {
                 $0.kind == .service && ($0.uid == nil || $0.updates("/spec/selector"))
             }.map(\.target)
-            if isIncomplete, !isGranted, let service = search.emptiedServices.first(where: { !leaving.contains($0) }) {
-                return "its rollback \(EffectSearch.emptying(service))"
+            let needy: EmptiedService? = search.emptiedServices.first {
+                !leaving.contains($0.name) && (isIncomplete || $0.hasComeToDepend(since: start))
             }
+            if let needy, !isGranted { return "its rollback \(needy.text)" }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
             let mustServe: Bool =
                 change.kind == .service && !isGranted
                 && !pending.contains { $0.updates("/spec/template/metadata/labels") }
             let found: FoundEffect? = search.found.first { found in
                 if mustServe, found.effect.isOutage == true { return true }
-                if leaving.contains(where: { found.users == ["Service \($0)"] }) { return false }
+                if found.service != nil { return false }
                 guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
                     return false
                 }

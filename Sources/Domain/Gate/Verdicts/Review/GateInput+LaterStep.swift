@@ -36,7 +36,7 @@ extension GateInput {
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-                if found.isLossOfAdded(by: decoded.change) { return false }
+                if found.isLossOfAdded(by: decoded.change) || found.service != nil { return false }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
             }

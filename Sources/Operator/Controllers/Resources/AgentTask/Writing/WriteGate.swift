@@ -57,8 +57,8 @@ struct WriteGate: Sendable {
         {
             return result
         }
-        if case .job = write, let reason = try await obstacle(toRunning: prepared.changes, of: task, at: now) {
-            return .held(reason)
+        if case .job = write, let result = try await obstacle(toRunning: prepared.changes, of: task, at: now) {
+            return result
         }
         if case .rollback = prepared.purpose, let loss = try await lossOfRollback(prepared.changes, of: task, at: now) {
             return .refused(loss)
@@ -138,9 +138,9 @@ struct WriteGate: Sendable {
         return result
     }
 
-    /// A task can reach the run of a CronJob after another run has started, or after a person has suspended it.
+    /// A task can reach the run of a CronJob after another run has started, or after it was suspended. That needs a person.
     private func obstacle(toRunning changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
-        -> String?
+        -> WriteResult?
     {
         guard let plan = task.status.plan, task.status.verdict?.decision == .allow,
             context.cluster.policySetNow.allowsRunsOfCronJobs
@@ -149,9 +149,9 @@ struct WriteGate: Sendable {
         request.agent = admission.agent(of: task).known
         do throws(NotReady) {
             return try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(step: request, of: plan)
-                .runObstacle
+                .runObstacle.map(WriteResult.differs)
         } catch {
-            return error.description
+            return .held(error.description)
         }
     }
 
@@ -161,7 +161,8 @@ struct WriteGate: Sendable {
         guard let plan = task.status.plan, changes.contains(where: { !$0.kind.isOwn }) else { return nil }
         let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
         let kept: [String] = (task.status.rollback?.steps ?? []).filter { $0.phase == .failed }.map(\.name)
-        let loss: String? = request.lossOfRollback(beyond: plan, keeping: kept, under: context.cluster.policySetNow)
+        let loss: String? = request.lossOfRollback(
+            beyond: plan, since: task.status.admission?.at, keeping: kept, under: context.cluster.policySetNow)
         context.recentStops.settle(request, hasPassed: loss == nil)
         return loss
     }
