@@ -187,7 +187,7 @@ struct PlannedDifferenceTests {
             difference.lines.filter { $0.fold != nil }.map(\.text) == [
                 "progressDeadlineSeconds: 600", "revisionHistoryLimit: 10",
             ])
-        #expect(difference.unifiedLines == ["+ spec:", "+   replicas: 2", "  2 fields with harmless defaults"])
+        #expect(difference.unifiedLines == ["+ spec:", "+   replicas: 2", "    … 2 fields with harmless defaults"])
     }
 
     @Test("a written object is shown without the API server's defaults, and with any other value")

@@ -80,6 +80,10 @@ extension EffectSearch {
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
             guard selects(selector, change.before), !change.isRolledBack(with: service) else { continue }
+            // It goes with its owner, which `searchDependents` judges.
+            if isDeletion, !service.owners.isEmpty, service.owners.allSatisfy({ $0.uid == change.targetUID }) {
+                continue
+            }
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: Neighbors.Query(kind: $0.inVersion1)) ?? []
             }.contains { $0.objectUID != change.targetUID && selects(selector, $0["spec"]) }
