@@ -221,7 +221,7 @@ class RepairStory(RolloutStory):
         item = self.workload("Deployment", name, 1, 0)
         item["spec"]["strategy"] = RECREATE
         created = seconds(self.admin.create(item)["metadata"]["creationTimestamp"])
-        until("it has served", lambda: self.observer.running(self.name, name) and time.time() > created + 5)
+        until("it has served", lambda: self.status(item).get("readyReplicas") and time.time() > created + 5)
 
         def change(pod):
             target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
