@@ -28,6 +28,7 @@ from rights import RightsStory
 from rollbacks import RollbackStory
 from rollouts import RolloutStory
 from series import SeriesStory, outcomes, summary
+from services import ServiceStory
 from theft import TheftStory
 from together import TogetherStory
 from world import World
@@ -59,6 +60,7 @@ def tell(world, name, turn):
         "rollout": RolloutStory,
         "preemption": PreemptionStory,
         "repair": RepairStory,
+        "service": ServiceStory,
         "failure": FailureStory,
         "together": TogetherStory,
         "helm": ReleaseStory,

@@ -1,0 +1,142 @@
+"""An agent may stop what it has started, unless a Service has come to depend on it."""
+
+import functools
+import time
+
+from api import make, require, run, seconds, until
+from repairs import RepairStory, change_of
+from team import patiently
+
+
+class ServiceStory(RepairStory):
+    def switch_sides(self, meanwhile):
+        """A task moves a person's Service to new pods, and fails. Returns the side that it selects, and the message."""
+        blue, green = self.server("blue", 1, gpus=0), self.workload("Deployment", "green", 1, 0)
+        service = self.person.create(self.serve(role="blue"))
+        switch = change_of(service) | {"spec": {"selector": {"role": "green"}}}
+        message = self.roll_back(change_of(green), switch, meanwhile=lambda: meanwhile(blue))
+        return self.admin.get(service)["spec"]["selector"]["role"], message
+
+    def retired_side(self):
+        """A person has stopped the earlier pods, so the rollback would leave the Service without any."""
+
+        def retire(blue):
+            self.person.patch(blue, {"spec": {"replicas": 0}})
+            until("blue is gone", lambda: not self.observer.existing(self.name, "blue"))
+
+        side, message = self.switch_sides(retire)
+        require(side == "green" and "selects none that is ready" in message, f"the Service selects {side}: {message}")
+        require("green" in run("kubectl", "get", "deployments", "-n", self.name, "-oname"), message)
+        self.note = "the Service has kept its ready pod"
+
+    def spare_side(self):
+        side, message = self.switch_sides(lambda _: None)
+        left = run("kubectl", "get", "deployments", "-n", self.name, "-oname")
+        require(side == "blue" and "green" not in left, f"the Service selects {side}: {message}")
+        self.note = "the Service has returned"
+
+    def serve(self, **selector):
+        return make("Service", "chat", self.name, spec={"selector": selector, "ports": [{"port": 80}]})
+
+    def roll_back(self, *changes, meanwhile=lambda: None):
+        """Returns the message of a failed task, after its rollback."""
+        task = self.fail_task(*changes, meanwhile=meanwhile)
+        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
+        return self.status(task)["message"]
+
+    def point(self, service, role):
+        """Managed fields have whole seconds, so this waits for one in which no pod of the role was created."""
+        pods = self.observer.pods.all(self.name)
+        own = [pod["metadata"] for pod in pods if pod["metadata"]["labels"]["role"] == role]
+        until("a second has passed", lambda: all(time.time() > seconds(pod["creationTimestamp"]) + 1 for pod in own))
+        self.person.patch(service, {"spec": {"selector": {"role": role}}})
+
+    def replace_pod(self, role):
+        def ready():
+            pods = self.observer.pods.all(self.name)
+            return {
+                pod["metadata"]["name"]
+                for pod in pods
+                if pod["metadata"]["labels"]["role"] == role
+                and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
+            }
+
+        (old,) = until("it is ready", ready)
+        self.person.delete(make("Pod", old, self.name))
+        until("it is replaced", lambda: ready() - {old})
+
+    def repointed_service(self):
+        """An agent's Service is no longer its own after a person has pointed it elsewhere."""
+        first, second = (self.workload("Deployment", name, 1, 0) for name in ("first", "second"))
+        service = self.serve(role="first")
+        for item in first, second, service:
+            patiently(functools.partial(self.agent.create, item))
+        until("both run", lambda: all(self.status(item).get("readyReplicas") for item in (first, second)))
+        self.point(service, "second")
+        self.refused(lambda: self.agent.delete(second), "leaves Service chat without")
+        patiently(lambda: self.agent.delete(first))
+        self.note = "only the unused workload has gone"
+
+    def exposed_creation(self):
+        web = self.workload("Deployment", "web", 1, 0)
+        patiently(lambda: self.agent.create(web))
+        self.replace_pod("web")
+        patiently(lambda: self.agent.create(self.serve(role="web")))
+        patiently(lambda: self.agent.delete(web))
+        self.note = "its own Service has not held the workload"
+
+    def adopted_side(self):
+        """A person has pointed a Service at the pods of a task."""
+        self.server("blue", 1, gpus=0)
+        service = self.person.create(self.serve(role="blue"))
+        start = change_of(self.workload("Deployment", "green", 1, 0))
+        message = self.roll_back(start, meanwhile=lambda: (self.point(service, "green"), self.replace_pod("green")))
+        require("leaves Service chat without a ready pod" in message, message)
+        require(self.observer.running(self.name, "green"), "the Service has no pod")
+        self.note = "the Service has kept its ready pod"
+
+    def replaced_side(self):
+        """A task replaces the workload of a Service. Its rollback cannot bring the deleted one back."""
+        blue, green = (self.workload("Deployment", name, 1, 0) for name in ("blue", "green"))
+        for item in blue, green:
+            item["spec"]["template"]["metadata"]["labels"] = item["spec"]["selector"]["matchLabels"] | {"app": "chat"}
+        self.person.create(self.serve(app="chat"))
+        self.person.create(blue)
+        until("blue is ready", lambda: self.status(blue).get("readyReplicas"))
+        message = self.roll_back(change_of(green), {"target": change_of(blue)["target"], "operation": "Delete"})
+        require("leaves Service chat without a ready pod" in message, message)
+        require(self.observer.running(self.name, "green"), "the Service has no pod")
+        self.note = "the Service has kept its ready pod"
+
+    def own_service(self):
+        message = self.roll_back(*map(change_of, (self.workload("Deployment", "web", 1, 0), self.serve(role="web"))))
+        require("all changes were rolled back" in message, message)
+        self.note = "the workload has gone with its Service"
+
+    def adopted_standby(self):
+        """An agent may stop a workload that it has woken, until a person points a Service at it."""
+        woken, adopted = (self.person.create(self.workload("Deployment", name, 0, 0)) for name in ("woken", "adopted"))
+        service = self.person.create(self.serve(role="woken"))
+        for item in woken, adopted:
+            patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": 1}}))
+        until("both run", lambda: all(self.status(item).get("readyReplicas") for item in (woken, adopted)))
+        patiently(lambda: self.agent.patch(woken, {"spec": {"replicas": 0}}))
+        self.point(service, "adopted")
+        self.replace_pod("adopted")
+        self.refused(lambda: self.agent.patch(adopted, {"spec": {"replicas": 0}}), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"
+
+    def extended_creation(self):
+        """A binary key, an init container and a selector are a person's work too."""
+        web, service = self.workload("Deployment", "web", 1, 0), self.serve(role="web")
+        certificates = make("ConfigMap", "certificates", self.name, data={"a": "1"})
+        for item in web, service, certificates:
+            patiently(functools.partial(self.agent.create, item))
+        self.server("theirs", 1, gpus=0)
+        setup = {"initContainers": [{"name": "setup", "image": "example.com/setup:1"}]}
+        self.person.patch(web, {"spec": {"template": {"spec": setup}}})
+        self.person.patch(service, {"spec": {"selector": {"role": "theirs"}}})
+        self.person.patch(certificates, {"binaryData": {"trust.jks": "YQ=="}})
+        for item in web, service, certificates:
+            self.refused(functools.partial(self.agent.delete, item), f"deletes a {item['kind']}")
+        self.note = "each deletion has waited"
