@@ -1,9 +1,10 @@
 """An agent may stop what it has started, unless a Service has come to depend on it."""
 
 import functools
+import re
 import time
 
-from api import make, require, run, seconds, until
+from api import Refusal, make, require, run, until
 from repairs import RepairStory, change_of
 from team import patiently
 
@@ -44,11 +45,13 @@ class ServiceStory(RepairStory):
         until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
         return self.status(task)["message"]
 
+    def pass_second(self):
+        """Managed fields have whole seconds, so a write counts as later only in the next one."""
+        end = int(time.time()) + 1
+        until("a second has passed", lambda: time.time() > end)
+
     def point(self, service, role):
-        """Managed fields have whole seconds, so this waits for one in which no pod of the role was created."""
-        pods = self.observer.pods.all(self.name)
-        own = [pod["metadata"] for pod in pods if pod["metadata"]["labels"]["role"] == role]
-        until("a second has passed", lambda: all(time.time() > seconds(pod["creationTimestamp"]) + 1 for pod in own))
+        self.pass_second()
         self.person.patch(service, {"spec": {"selector": {"role": role}}})
 
     def replace_pod(self, role):
@@ -81,6 +84,7 @@ class ServiceStory(RepairStory):
         web = self.workload("Deployment", "web", 1, 0)
         patiently(lambda: self.agent.create(web))
         self.replace_pod("web")
+        self.pass_second()
         patiently(lambda: self.agent.create(self.serve(role="web")))
         patiently(lambda: self.agent.delete(web))
         self.note = "its own Service has not held the workload"
@@ -140,3 +144,59 @@ class ServiceStory(RepairStory):
         for item in web, service, certificates:
             self.refused(functools.partial(self.agent.delete, item), f"deletes a {item['kind']}")
         self.note = "each deletion has waited"
+
+    def own_server(self, name):
+        item = self.workload("Deployment", name, 1, 0)
+        patiently(lambda: self.agent.create(item))
+        until(f"{name} is ready", lambda: self.status(item).get("readyReplicas"))
+        return item
+
+    def late_switch(self):
+        """A person points a Service at a workload while the task that deletes it is still at an earlier step."""
+        service, green = self.person.create(self.serve(role="blue")), self.own_server("green")
+        check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"name": "check", "operation": "Run"}
+        delete = {"name": "delete", "target": change_of(green)["target"], "operation": "Delete"}
+        task = self.request("clean-up", changes=[check, delete])
+        require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        self.point(service, "green")
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=0)
+        until("it stops", lambda: self.status(task)["phase"] in ("AwaitingApproval", "Succeeded"), 60)
+        require(self.observer.running(self.name, "green"), self.status(task)["message"])
+        self.note = "the task has asked"
+
+    def restored_selector(self):
+        """A person points an agent's Service back at the workload that the agent had turned it away from."""
+        service = self.serve(role="first")
+        patiently(lambda: self.agent.create(service))
+        switch = functools.partial(self.agent.patch, service, {"spec": {"selector": {"role": "second"}}})
+        try:
+            patiently(switch)
+        except Refusal as refusal:
+            self.admit(make("AgentTask", re.search(r"interlock wait (\S+)", str(refusal))[1], self.name))
+            patiently(switch)
+        first = self.own_server("first")
+        self.point(service, "first")
+        self.refused(lambda: self.agent.delete(first), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"
+
+    def unmanaged_service(self):
+        """Without managed fields, as after some restores, nothing shows since when a Service selects a workload."""
+        service, green = self.person.create(self.serve(role="blue")), self.own_server("green")
+        self.point(service, "green")
+        self.person.patch(service, {"metadata": {"managedFields": [{}]}})
+        self.refused(lambda: self.agent.delete(green), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"
+
+    def exposed_task(self):
+        """The agent exposes the workload of its task with a direct write."""
+
+        def expose():
+            self.pass_second()
+            patiently(lambda: self.agent.create(self.serve(role="web")))
+
+        web = self.workload("Deployment", "web", 1, 0)
+        message = self.roll_back(change_of(web), meanwhile=expose)
+        require("all changes were rolled back" in message, message)
+        self.note = "its own Service has not held the rollback"

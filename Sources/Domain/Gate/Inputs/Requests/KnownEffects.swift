@@ -28,12 +28,13 @@ struct EmptiedService: Sendable, Hashable {
     let spec: JSONValue?
     /// Whether it also selects another workload, which has no ready pod.
     let isShared: Bool
-    /// The last time that its selector can have changed.
+    /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
 
     /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
     func hasComeToDepend(since start: Timestamp?) -> Bool {
-        isShared || pointedAt.map { time in start.map { $0 < time } ?? true } == true
+        guard !isShared, let start, let pointedAt else { return true }
+        return start < pointedAt
     }
 
     var text: String { "leaves Service \(name) without a ready pod" }

@@ -123,15 +123,23 @@ struct OwnChanges {
         Set(steps(of: .revert).compactMap(\.unmarkedName)).isSuperset(of: uids.map { "created \($0)" })
     }
 
-    /// Whether the Service has the selector that the requester has given it, or had no pods before the change that is set back.
+    /// Whether the Service is the requester's own, or had no pods before the change that is set back.
     func mayEmpty(_ service: EmptiedService) -> Bool {
-        let own: [History.Step] = steps(of: .revert)
-        let names: [String?] = ["created \(service.uid)", "edited \(service.uid)", "planned Service/\(service.name)"]
-        let selector: String = Self.mark(of: service.spec, .service)
-        if own.contains(where: { names.contains($0.unmarkedName) && $0.mark ?? selector == selector }) { return true }
         let name: String = key(of: decoded.differences, from: change.state.generation)
-        let start: Timestamp? = own.filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
-        return !service.hasComeToDepend(since: start)
+        let start: Timestamp? = steps(of: .revert).filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
+        return owns(service) || !service.hasComeToDepend(since: start)
+    }
+
+    /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
+    func owns(_ service: EmptiedService) -> Bool {
+        let own: [History.Step] = steps(of: .revert)
+        let names: [String?] = ["created \(service.uid)", "planned Service/\(service.name)"]
+        let edits: [History.Step] = own.filter { $0.unmarkedName == "edited \(service.uid)" }
+        // Times have whole seconds, so several edits can be the last.
+        let time: Timestamp? = edits.compactMap(\.at).max()
+        let last: [History.Step] =
+            edits.isEmpty ? own.filter { names.contains($0.unmarkedName) } : edits.filter { $0.at == time }
+        return last.contains { $0.mark == nil || $0.mark == Self.mark(of: service.spec, .service) }
     }
 
     private var takeoverName: String { "taken \(change.targetUID ?? "")" }

@@ -58,7 +58,7 @@ extension EffectSearch {
                 (service[path: "spec", "ports"]?.arrayValue ?? []).compactMap {
                     $0["targetPort"] ?? $0["port"]
                 })
-            guard !selector.isEmpty, selector.allSatisfy({ labels[$0.key] == $0.value }),
+            guard selector.selects(labels),
                 !targets.isEmpty,
                 pods(labelled: selector).contains(where: { $0.isServing && !targets.isDisjoint(with: $0.targetPorts) })
             else { continue }
@@ -73,20 +73,17 @@ extension EffectSearch {
     /// at them since, or its other workloads have no ready pod left.
     mutating func searchEmptiedServices() {
         guard hasOutage, isDeletion || change.after?["replicas"].podCount == 0 else { return }
-        func selects(_ selector: [String: String], _ spec: JSONValue?) -> Bool {
-            let labels: [String: String] = PodView.template(in: spec).labels
-            return !selector.isEmpty && selector.allSatisfy { labels[$0.key] == $0.value }
-        }
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            guard selects(selector, change.before), !change.isRolledBack(with: service) else { continue }
+            guard selector.selects(PodView.template(in: change.before).labels), !change.isRolledBack(with: service)
+            else { continue }
             // It goes with its owner, which `searchDependents` judges.
             if isDeletion, !service.owners.isEmpty, service.owners.allSatisfy({ $0.uid == change.targetUID }) {
                 continue
             }
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: Neighbors.Query(kind: $0.inVersion1)) ?? []
-            }.contains { $0.objectUID != change.targetUID && selects(selector, $0["spec"]) }
+            }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
             let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
             guard !serving.isEmpty, serving.allSatisfy(isOfTarget) else { continue }
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
@@ -121,14 +118,13 @@ extension EffectSearch {
         guard old != new else { return }
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            func selects(_ labels: [String: String]) -> Bool { selector.allSatisfy { labels[$0.key] == $0.value } }
             let isOwn: Bool =
                 change.state.grantedUIDs?.contains(service[path: "metadata", "uid"]?.stringValue ?? "") == true
-            guard !selector.isEmpty, !isOwn, selects(old) != selects(new),
+            guard !isOwn, selector.selects(old) != selector.selects(new),
                 pods(labelled: selector).contains(where: \.isServing)
             else { continue }
             let name: String = Self.name(of: service)
-            if selects(new) {
+            if selector.selects(new) {
                 add(.accessGained, "gets a part of the traffic of Service \(name)")
             } else {
                 add(.workLost, "takes pods out of Service \(name)", isOwnWork: change.isRolledBack(with: service))
@@ -153,6 +149,13 @@ extension EffectSearch {
         }
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
+    }
+}
+
+extension [String: String] {
+    /// As the selector of a Service, which selects nothing if it is empty.
+    fileprivate func selects(_ labels: [String: String]) -> Bool {
+        !isEmpty && allSatisfy { labels[$0.key] == $0.value }
     }
 }
 

@@ -8,7 +8,7 @@ extension ChangeRequest {
     /// - Parameter start: when the plan was admitted.
     /// - Parameter kept: the names of the changes that the rollback has failed to take back.
     package func lossOfRollback(
-        beyond plan: PlanStatus, since start: Timestamp?, keeping kept: [String], under policies: PolicySet
+        beyond plan: PlanStatus, since start: Timestamp?, keeping kept: [String], in snapshot: Snapshot
     ) -> String? {
         // The pods that served before the task may not be back, or their Service may not select them.
         let isIncomplete: Bool = plan.changes.contains {
@@ -26,14 +26,16 @@ extension ChangeRequest {
             if planned.contains(where: change.deletesAddedKeys) {
                 return "its rollback deletes keys that somebody has added"
             }
-            let search = EffectSearch(DecodedChange(change), under: policies)
+            let decoded = DecodedChange(change)
+            let search = EffectSearch(decoded, under: snapshot.policies)
+            let own = OwnChanges(decoded: decoded, request: self, context: snapshot.context)
             let isGranted: Bool = planned.contains { $0.grant != nil }
             let pending: [PlannedChange] = plan.changes(before: change)
             let leaving: [String] = pending.filter {
                 $0.kind == .service && ($0.uid == nil || $0.updates("/spec/selector"))
             }.map(\.target)
             let needy: EmptiedService? = search.emptiedServices.first {
-                !leaving.contains($0.name) && (isIncomplete || $0.hasComeToDepend(since: start))
+                !leaving.contains($0.name) && !own.owns($0) && (isIncomplete || $0.hasComeToDepend(since: start))
             }
             if let needy, !isGranted { return "its rollback \(needy.text)" }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.

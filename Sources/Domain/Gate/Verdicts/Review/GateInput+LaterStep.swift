@@ -1,6 +1,7 @@
 import Findings
 import InterlockAPI
 import JSON
+import KubeCore
 
 extension Snapshot {
     /// Evaluates steps of an admitted plan. The plan shows no loss that its grant allows, also not for a Service or a
@@ -18,10 +19,12 @@ extension Snapshot {
 /// A task can reach a step long after its admission, when other writes have changed the pods that the step counted on.
 extension GateInput {
     /// A loss or a later end that the admitted plan does not show; nil if there is none.
-    package func harm(beyond plan: PlanStatus) -> String? { loss(beyond: plan) ?? laterEnd(thanIn: plan) }
+    package func harm(beyond plan: PlanStatus, admittedAt start: Timestamp?) -> String? {
+        loss(beyond: plan, admittedAt: start) ?? laterEnd(thanIn: plan)
+    }
 
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
-    package func loss(beyond plan: PlanStatus) -> String? {
+    package func loss(beyond plan: PlanStatus, admittedAt start: Timestamp?) -> String? {
         // Helm writes the workloads of one budget in any order, so any of them can be the last.
         let emptiesBudget: Bool = plan.changes.contains {
             !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget)
@@ -33,10 +36,14 @@ extension GateInput {
                     || ($0.kind == decoded.change.kind && $0.target == decoded.change.target
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
+            let own = OwnChanges(decoded: decoded, request: request, context: context)
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-                if found.isLossOfAdded(by: decoded.change) || found.service != nil { return false }
+                if found.isLossOfAdded(by: decoded.change) { return false }
+                if let service = found.service, !service.hasComeToDepend(since: start) || own.owns(service) {
+                    return false
+                }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
             }

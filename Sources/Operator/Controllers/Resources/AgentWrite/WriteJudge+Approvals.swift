@@ -112,7 +112,7 @@ extension WriteJudge {
         let change: ChangeRequest = request(of: task, for: changes, by: whole)
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
-        guard let loss = input.harm(beyond: plan) else { return nil }
+        guard let loss = input.harm(beyond: plan, admittedAt: task.status.admission?.at) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status
@@ -145,7 +145,8 @@ extension WriteJudge {
             try request.starting(step, withAtLeast: start).map { try snapshot.evaluate($0) } ?? input
         if let rise = Gate.priceRise(of: priced, since: plan, approvedIn: status.approvals) { return rise }
         if let end = priced.laterEnd(thanIn: plan) { return end }
-        if let loss = try snapshot.evaluate(step: request, of: plan).loss(beyond: plan) { return loss }
+        let present: GateInput = try snapshot.evaluate(step: request, of: plan)
+        if let loss = present.loss(beyond: plan, admittedAt: status.admission?.at) { return loss }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 

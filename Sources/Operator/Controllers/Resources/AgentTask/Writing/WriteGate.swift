@@ -53,15 +53,16 @@ struct WriteGate: Sendable {
         if fresh == nil { try await confirm(task, for: prepared.purpose) }
         if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
         if fresh == nil, case .change(let change, _, _) = write, !change.target.kind.isOwn,
-            let result = try await newHarm(of: prepared.changes, for: task, by: agent.known, at: now)
+            let result = try await newHarm(of: prepared.changes, for: task, at: now)
         {
             return result
         }
         if case .job = write, let result = try await obstacle(toRunning: prepared.changes, of: task, at: now) {
             return result
         }
-        if case .rollback = prepared.purpose, let loss = try await lossOfRollback(prepared.changes, of: task, at: now) {
-            return .refused(loss)
+        if case .rollback = prepared.purpose, let result = try await lossOfRollback(prepared.changes, of: task, at: now)
+        {
+            return result
         }
         if fresh == nil, case .change = prepared.purpose,
             let result = newGrant(
@@ -114,25 +115,18 @@ struct WriteGate: Sendable {
     }
 
     /// Judges a step by the pods that run now. A loss or a higher total needs a new plan, while room for a rollout can come back.
-    private func newHarm(of changes: [TargetChange], for task: AgentTask, by agent: RequestingAgent?, at now: Timestamp)
-        async throws -> WriteResult?
+    private func newHarm(of changes: [TargetChange], for task: AgentTask, at now: Timestamp) async throws
+        -> WriteResult?
     {
         guard let plan = task.status.plan else { return nil }
-        var request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
-        request.agent = agent
-        var result: WriteResult?
-        do throws(NotReady) {
-            let input: GateInput = try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(
-                step: request, of: plan)
-            if let cause = input.harm(beyond: plan) {
-                result = .differs(cause)
-            } else if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
-                result = .held(message)
-            } else if let message = task.status.verdict.flatMap(input.unseenPreemption) {
-                result = .held(message)
+        let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
+        let result: WriteResult? = judge(request, at: now) { snapshot throws(NotReady) in
+            let input: GateInput = try snapshot.evaluate(step: request, of: plan)
+            if let cause = input.harm(beyond: plan, admittedAt: task.status.admission?.at) { return .differs(cause) }
+            if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
+                return .held(message)
             }
-        } catch {
-            result = .held(error.description)
+            return task.status.verdict.flatMap(input.unseenPreemption).map(WriteResult.held)
         }
         context.recentStops.settle(request, hasPassed: result == nil)
         return result
@@ -145,26 +139,35 @@ struct WriteGate: Sendable {
         guard let plan = task.status.plan, task.status.verdict?.decision == .allow,
             context.cluster.policySetNow.allowsRunsOfCronJobs
         else { return nil }
-        var request: ChangeRequest = try await withNeighbors(changes, of: task)
-        request.agent = admission.agent(of: task).known
-        do throws(NotReady) {
-            return try admission.lock.assumed.snapshot(for: request.uid, at: now).evaluate(step: request, of: plan)
-                .runObstacle.map(WriteResult.differs)
-        } catch {
-            return .held(error.description)
+        let request: ChangeRequest = try await withNeighbors(changes, of: task)
+        return judge(request, at: now) { snapshot throws(NotReady) in
+            try snapshot.evaluate(step: request, of: plan).runObstacle.map(WriteResult.differs)
         }
     }
 
     private func lossOfRollback(_ changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
-        -> String?
+        -> WriteResult?
     {
         guard let plan = task.status.plan, changes.contains(where: { !$0.kind.isOwn }) else { return nil }
         let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
         let kept: [String] = (task.status.rollback?.steps ?? []).filter { $0.phase == .failed }.map(\.name)
-        let loss: String? = request.lossOfRollback(
-            beyond: plan, since: task.status.admission?.at, keeping: kept, under: context.cluster.policySetNow)
-        context.recentStops.settle(request, hasPassed: loss == nil)
-        return loss
+        let result: WriteResult? = judge(request, at: now) { snapshot in
+            request.lossOfRollback(beyond: plan, since: task.status.admission?.at, keeping: kept, in: snapshot)
+                .map(WriteResult.refused)
+        }
+        context.recentStops.settle(request, hasPassed: result == nil)
+        return result
+    }
+
+    /// Holds the write while the view of the cluster is incomplete.
+    private func judge(
+        _ request: ChangeRequest, at now: Timestamp, by check: (Snapshot) throws(NotReady) -> WriteResult?
+    ) -> WriteResult? {
+        do throws(NotReady) {
+            return try check(try admission.lock.assumed.snapshot(for: request.uid, at: now))
+        } catch {
+            return .held(error.description)
+        }
     }
 
     /// The changes with their neighbors, and with the pods that other requests stop. The caller must settle the result.
@@ -178,6 +181,7 @@ struct WriteGate: Sendable {
     private func withNeighbors(_ changes: [TargetChange], of task: AgentTask) async throws -> ChangeRequest {
         let (policies, reader) = (context.cluster.policySetNow, WorkloadReader(context, in: task.key.namespace))
         var request: ChangeRequest = admission.request(of: task, for: changes)
+        request.agent = admission.agent(of: task).known
         for index in request.changes.indices {
             request.changes[index] = try await reader.withNeighbors(request.changes[index], under: policies)
         }
