@@ -143,6 +143,8 @@ NAMED = {
     **{name: Plot("service", name) for name in ("own-service", "adopted-standby", "extended-creation")},
     **{name: Plot("service", name) for name in ("repointed-service", "exposed-creation", "exposed-task")},
     **{name: Plot("service", name) for name in ("late-switch", "restored-selector", "unmanaged-service")},
+    **{name: Plot("service", name) for name in ("second-deletion", "adopted-pods")},
+    **{name: Plot("repair", name) for name in ("changed-template", "replaced-run")},
     "pending-rollout": Plot("grant", "pending-rollout"),
     "shown-values": Plot("operator", "shown-values"),
     **{name: Plot("chart", name) for name in ("kept-object", "unasked-settings")},

@@ -338,9 +338,46 @@ class RepairStory(RolloutStory):
         spec["changes"] = [suspend | {"name": "suspend"}, start | {"name": "start"}]
         task = patiently(lambda: self.agent.create(make("AgentTask", "by-hand", self.name, spec=spec)))
         until("it asks", lambda: self.status(task).get("phase") == "AwaitingApproval", 40)
+        nightly = self.admin.get(make("CronJob", "nightly", self.name))
+        require(not nightly["spec"]["suspend"], "it has asked only after its first change")
         self.admit(task)
         until("it runs", lambda: self.observer.running(self.name, "nightly"))
         self.note = "a person has decided"
+
+    def delay_task(self, *changes, first=(), meanwhile):
+        """Returns the status of an unasked task, after it has stopped. Something happens before it makes the changes."""
+        check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"operation": "Run"}
+        steps = [change | {"name": f"step-{number}"} for number, change in enumerate([*first, check, *changes])]
+        task = self.request("delayed", changes=steps)
+        require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
+        until("the check runs", lambda: self.observer.running(self.name, "check"))
+        meanwhile()
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
+        self.world.kubelets.finish(pod, code=0)
+        ends = "AwaitingApproval", "Succeeded", "Failed", "Denied"
+        until("it stops", lambda: self.status(task)["phase"] in ends or self.observer.running(self.name, "nightly"), 60)
+        return self.status(task)
+
+    def changed_template(self):
+        """A person replaces the template of a CronJob before a task runs the earlier one."""
+        start = change_of(make("Job", "once", self.name, spec=self.exclusive_job())) | {"operation": "Run"}
+        image = "cronjob/nightly", "main=example.com/model:2"
+        status = self.delay_task(start, meanwhile=lambda: run("kubectl", "set", "image", *image, "-n", self.name))
+        require(status["phase"] == "AwaitingApproval", status["message"])
+        self.note = "the task has asked"
+
+    def replaced_run(self):
+        """A task deletes the agent's stuck run of a CronJob and starts another, as two direct writes may."""
+        start = change_of(make("Job", "again", self.name, spec=self.exclusive_job())) | {"operation": "Run"}
+        stuck = "create", "job", "stuck", "--from=cronjob/nightly", "-n", self.name
+        with self.world.uptime:
+            run("kubectl", *stuck, "--as", self.name, "--as-group", "ai-agents")
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        delete = {"name": "delete", "operation": "Delete", "target": start["target"] | {"name": "stuck"}}
+        task = self.request("again", changes=[delete, start | {"name": "start"}])
+        until("it starts another", lambda: "job" in self.status(task)["steps"][1], 60)
+        require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
+        self.note = "it has needed no person"
 
     def double_run(self):
         """Two tasks are admitted before either starts its run of a CronJob that forbids overlaps."""

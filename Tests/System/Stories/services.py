@@ -9,6 +9,10 @@ from repairs import RepairStory, change_of
 from team import patiently
 
 
+def deletion_of(item):
+    return {"target": change_of(item)["target"], "operation": "Delete"}
+
+
 class ServiceStory(RepairStory):
     def switch_sides(self, meanwhile):
         """A task moves a person's Service to new pods, and fails. Returns the side that it selects, and the message."""
@@ -54,19 +58,18 @@ class ServiceStory(RepairStory):
         self.pass_second()
         self.person.patch(service, {"spec": {"selector": {"role": role}}})
 
-    def replace_pod(self, role):
-        def ready():
-            pods = self.observer.pods.all(self.name)
-            return {
-                pod["metadata"]["name"]
-                for pod in pods
-                if pod["metadata"]["labels"]["role"] == role
-                and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
-            }
+    def ready_pods(self, role):
+        return {
+            pod["metadata"]["name"]
+            for pod in self.observer.pods.all(self.name)
+            if pod["metadata"]["labels"]["role"] == role
+            and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
+        }
 
-        (old,) = until("it is ready", ready)
+    def replace_pod(self, role):
+        (old,) = until("it is ready", lambda: self.ready_pods(role))
         self.person.delete(make("Pod", old, self.name))
-        until("it is replaced", lambda: ready() - {old})
+        until("it is replaced", lambda: self.ready_pods(role) - {old})
 
     def repointed_service(self):
         """An agent's Service is no longer its own after a person has pointed it elsewhere."""
@@ -107,7 +110,7 @@ class ServiceStory(RepairStory):
         self.person.create(self.serve(app="chat"))
         self.person.create(blue)
         until("blue is ready", lambda: self.status(blue).get("readyReplicas"))
-        message = self.roll_back(change_of(green), {"target": change_of(blue)["target"], "operation": "Delete"})
+        message = self.roll_back(change_of(green), deletion_of(blue))
         require("leaves Service chat without a ready pod" in message, message)
         require(self.observer.running(self.name, "green"), "the Service has no pod")
         self.note = "the Service has kept its ready pod"
@@ -154,17 +157,30 @@ class ServiceStory(RepairStory):
     def late_switch(self):
         """A person points a Service at a workload while the task that deletes it is still at an earlier step."""
         service, green = self.person.create(self.serve(role="blue")), self.own_server("green")
-        check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"name": "check", "operation": "Run"}
-        delete = {"name": "delete", "target": change_of(green)["target"], "operation": "Delete"}
-        task = self.request("clean-up", changes=[check, delete])
-        require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
-        until("the check runs", lambda: self.observer.running(self.name, "check"))
-        self.point(service, "green")
-        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
-        self.world.kubelets.finish(pod, code=0)
-        until("it stops", lambda: self.status(task)["phase"] in ("AwaitingApproval", "Succeeded"), 60)
-        require(self.observer.running(self.name, "green"), self.status(task)["message"])
+        status = self.delay_task(deletion_of(green), meanwhile=lambda: self.point(service, "green"))
+        require(status["phase"] == "AwaitingApproval", status["message"])
+        require(self.observer.running(self.name, "green"), "the Service has no pod")
         self.note = "the task has asked"
+
+    def second_deletion(self):
+        """The same after an earlier deletion, which a new plan could not repeat."""
+        service = self.person.create(self.serve(role="blue"))
+        old, green = (deletion_of(self.own_server(name)) for name in ("old", "green"))
+        status = self.delay_task(green, first=[old], meanwhile=lambda: self.point(service, "green"))
+        require(status["phase"] == "Failed" and "leaves Service chat without" in status["message"], status["message"])
+        require(status["steps"][0]["phase"] == "Done", status["steps"])
+        self.note = "the task has said what it has done, and why it has stopped"
+
+    def adopted_pods(self):
+        """A Service can also come to depend on a Job or a bare pod."""
+        service = self.person.create(self.serve(role="blue"))
+        for kind in "Job", "Pod":
+            item = self.workload(kind, kind.lower(), 1, 0)
+            patiently(functools.partial(self.agent.create, item))
+            until("it is ready", functools.partial(self.ready_pods, kind.lower()))
+            self.point(service, kind.lower())
+            self.refused(functools.partial(self.agent.delete, item), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"
 
     def restored_selector(self):
         """A person points an agent's Service back at the workload that the agent had turned it away from."""

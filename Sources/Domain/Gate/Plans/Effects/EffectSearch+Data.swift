@@ -148,9 +148,10 @@ extension TargetChange {
             ? EffectSearch.mentions(target, in: spec) : EffectSearch.requires(removedKeys, of: target, in: spec)
     }
 
-    /// The deletion of a ConfigMap, with the workloads among its neighbors as other changes leave them; nil for any other change.
-    package func deletion(after others: some Sequence<TargetChange>) -> TargetChange? {
-        guard kind == .configMap, operation == .delete else { return nil }
+    /// The deletion of a ConfigMap or the Job of a task, with the workloads among its neighbors as other changes leave them; nil
+    /// for any other change.
+    package func following(_ others: some Sequence<TargetChange>) -> TargetChange? {
+        guard (kind == .configMap && operation == .delete) || (operation == .run && direct == nil) else { return nil }
         var change: TargetChange = self
         for other in others where other.through == nil && !other.isOrphaning {
             guard other.kind == .cronJob || Neighbors.podOwners.contains(other.kind) else { continue }

@@ -71,11 +71,13 @@ extension EffectSearch {
 
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
     /// at them since, or its other workloads have no ready pod left.
+    ///
+    /// Only for a change that stops all pods of its target for good.
     mutating func searchEmptiedServices() {
-        guard hasOutage, isDeletion || change.after?["replicas"].podCount == 0 else { return }
+        let labels: [String: String] = change.kind == .pod ? change.labels : PodView.template(in: change.before).labels
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            guard selector.selects(PodView.template(in: change.before).labels), !change.isRolledBack(with: service)
+            guard selector.selects(labels), !change.isRolledBack(with: service)
             else { continue }
             // It goes with its owner, which `searchDependents` judges.
             if isDeletion, !service.owners.isEmpty, service.owners.allSatisfy({ $0.uid == change.targetUID }) {

@@ -25,7 +25,8 @@ extension EffectSearch {
             let remark: String = change.state.owner == nil ? " that nothing replaces" : " and its unfinished work"
             let stop: String = "\(isDeletion ? "stops" : "can stop") a running pod\(remark)"
             add(.workLost, isRestart && !isDeletion ? "restarts a running container" : stop, isOwnWork: true)
-            return judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
+            judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
+            return isDeletion && pod.isReady ? searchEmptiedServices() : ()
         }
         guard pod.isReady else { return }
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
@@ -63,14 +64,14 @@ extension EffectSearch {
         guard let all = selector.isEmpty ? [] : answer(to: .pods(selector))?.map(PodView.init) else { return }
         let working: Int = all.count { $0.isWorking }
         if working > 0 {
-            let verb: String =
-                isDeletion || isSuspended || change.after?["parallelism"] == 0
-                ? "stops" : hasEarlierDeadline ? "can stop" : "can stop a part of"
+            let stopsAll: Bool = isDeletion || isSuspended || change.after?["parallelism"] == 0
+            let verb: String = stopsAll ? "stops" : hasEarlierDeadline ? "can stop" : "can stop a part of"
             add(.workLost, "\(verb) a running Job with \(NumberText.count(working, "pod"))", isOwnWork: true)
             judgeBudgets(
                 of: all.filter(\.isServing).map(PodTurnover.Pod.init),
                 keeping: isDeletion || isSuspended || hasEarlierDeadline
                     ? 0 : change.after?["parallelism"].podCount ?? 0)
+            if stopsAll, all.contains(where: \.isServing) { searchEmptiedServices() }
         } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {

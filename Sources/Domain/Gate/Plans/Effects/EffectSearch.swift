@@ -75,7 +75,7 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchPorts()
-            searchEmptiedServices()
+            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 { searchEmptiedServices() }
         }
     }
 

@@ -81,11 +81,12 @@ extension GateInput {
         return nil
     }
 
-    /// Why a Job that only the action `Repair` allows may not start now; nil if it may.
-    package var runObstacle: String? {
-        guard !context.policies.audits(request) else { return nil }
-        return changes.filter { $0.repair == nil && !$0.unlisted.isEmpty && $0.allowances.waivers.isEmpty }
-            .compactMap { EffectSearch($0, under: context.policies).runObstacle }.first
+    /// Why a Job that the action `Repair` has allowed needs approval now; nil if it does not.
+    package func runObstacle(since admitted: VerdictStatus) -> String? {
+        guard let job = changes.first(where: { $0.repair == nil && !$0.unlisted.isEmpty }),
+            let requirement = Gate.newRequirement(of: self, since: admitted)
+        else { return nil }
+        return EffectSearch(job, under: context.policies).runObstacle ?? requirement
     }
 
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.

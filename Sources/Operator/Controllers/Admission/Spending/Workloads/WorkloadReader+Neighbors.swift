@@ -45,8 +45,8 @@ extension WorkloadReader {
             // Helm deletes a ConfigMap after it has written the workloads, whatever the order of the plan.
             let earlier: ArraySlice<TargetChange> = change.direct == nil ? changes[..<index] : changes[...]
             // One answer leads to the next query, so a list can be read after the plan was applied to the others.
-            while let deletion = changes[index].deletion(after: earlier), deletion != changes[index] {
-                changes[index] = try await withNeighbors(deletion, under: policies)
+            while let next = changes[index].following(earlier), next != changes[index] {
+                changes[index] = try await withNeighbors(next, under: policies)
             }
         }
         return changes

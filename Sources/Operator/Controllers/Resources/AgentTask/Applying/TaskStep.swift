@@ -139,6 +139,12 @@ struct TaskStep: Sendable {
             fail(message)
             return
         }
+        // A new plan would miss the deleted object, or delete its successor.
+        let deletions: [String] = admission.targets.filter { $0.operation == .delete }.map(\.change)
+        if update.status.steps.contains(where: { $0.phase == .done && deletions.contains($0.name) }) {
+            fail("\(message); the task has already deleted an object, so request its remaining changes in a new task")
+            return
+        }
         update.status.withdrawAdmission()
         enter(.planning, message + suffix)
         update.outcome = .after(.seconds(1))

@@ -132,16 +132,16 @@ struct WriteGate: Sendable {
         return result
     }
 
-    /// A task can reach the run of a CronJob after another run has started, or after it was suspended. That needs a person.
+    /// A task can reach the run of a CronJob after another run has started, or after it was suspended or changed. That needs a person.
     private func obstacle(toRunning changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
         -> WriteResult?
     {
-        guard let plan = task.status.plan, task.status.verdict?.decision == .allow,
+        guard let plan = task.status.plan, let verdict = task.status.verdict, verdict.decision == .allow,
             context.cluster.policySetNow.allowsRunsOfCronJobs
         else { return nil }
         let request: ChangeRequest = try await withNeighbors(changes, of: task)
         return judge(request, at: now) { snapshot throws(NotReady) in
-            try snapshot.evaluate(step: request, of: plan).runObstacle.map(WriteResult.differs)
+            try snapshot.evaluate(step: request, of: plan).runObstacle(since: verdict).map(WriteResult.differs)
         }
     }
 
