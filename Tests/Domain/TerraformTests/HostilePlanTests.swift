@@ -37,6 +37,16 @@ struct HostilePlanTests {
         #expect(read > 0, "no plan at all was read with the seed \(seed)")
     }
 
+    @Test(
+        "a cluster that names itself as its cluster causes no endless search for its region",
+        arguments: [("google_container_cluster", "cluster"), ("azurerm_kubernetes_cluster", "kubernetes_cluster_id")])
+    func ownParent(type: String, field: String) throws {
+        var cluster: JSONValue = ["id": "main", "name": "main"]
+        cluster[field] = "main"
+        let plan = try WrittenPlan(.init(address: "\(type).main", actions: ["delete"], before: cluster)).read()
+        #expect(plan.changes.count == 1 && plan.changes.first?.regions?.value == nil)
+    }
+
     private static func mutate(_ json: JSONValue, share: Double, _ generator: inout SeededGenerator) -> JSONValue {
         if Double.random(in: 0..<1, using: &generator) < share { return junk.randomElement(using: &generator) ?? .null }
         switch json {

@@ -34,6 +34,12 @@ struct ResourceRegion {
         }
     }
 
+    /// The cluster that an attribute names. Nil for a cluster, which belongs to none: a plan that says so would make a cycle.
+    private func findCluster(_ types: [String], in attribute: String) -> ResourceLookup.Finding? {
+        guard !types.contains(reading.record.type) else { return nil }
+        return reading.find(types, named: [(attribute, reading.values.text(attribute))], at: [[attribute]])
+    }
+
     // MARK: AWS
 
     private var aws: Provable<String> {
@@ -66,11 +72,8 @@ struct ResourceRegion {
         let replicas = values.texts("replica_zones").value ?? []
         if let zone = replicas.first { return .known([GoogleRegion.ofLocation(zone)]) }
         if case .known(let location?) = values.text("location") { return .known([GoogleRegion.ofLocation(location)]) }
-        if !reading.find(
-            ResourceTypes.googleClusters, named: [("cluster", values.text("cluster"))], at: [["cluster"]]
-        ).records.isEmpty, let cluster = cluster {
-            return ResourceRegion(cluster).google
-        }
+        let parent: ResourceLookup.Finding? = findCluster(ResourceTypes.googleClusters, in: "cluster")
+        if let cluster = parent?.records.first.flatMap(reading.reading(of:)) { return ResourceRegion(cluster).google }
         let names = ["zone", "region", "location"]
         let given = names.compactMap { name in
             inConfiguration(name) ? values[name].unknownReason(name) : nil
@@ -80,12 +83,6 @@ struct ResourceRegion {
         let provider = ProviderRegion(reading)
         if case .known(let region) = provider.region("region", isValid: { _ in true }) { return .known([region]) }
         return provider.region("zone", isValid: { _ in true }).map { [GoogleRegion.ofLocation($0)] }
-    }
-
-    private var cluster: ResourceReading? {
-        reading.find(
-            ResourceTypes.googleClusters, named: [("cluster", reading.values.text("cluster"))], at: [["cluster"]]
-        ).records.first.flatMap(reading.reading(of:))
     }
 
     private func inConfiguration(_ name: String) -> Bool {
@@ -107,10 +104,8 @@ struct ResourceRegion {
         case .notKnown(let reason): return .notKnown(reason)
         case .known(nil): break
         }
-        let parent = reading.find(
-            ResourceTypes.azureClusters, named: [("kubernetes_cluster_id", values.text("kubernetes_cluster_id"))],
-            at: [["kubernetes_cluster_id"]])
-        if let cluster = parent.records.first.flatMap(reading.reading(of:)) { return ResourceRegion(cluster).azure }
-        return parent.unknownReason.map { .notKnown($0) }
+        let parent: ResourceLookup.Finding? = findCluster(ResourceTypes.azureClusters, in: "kubernetes_cluster_id")
+        if let cluster = parent?.records.first.flatMap(reading.reading(of:)) { return ResourceRegion(cluster).azure }
+        return parent?.unknownReason.map { .notKnown($0) }
     }
 }
