@@ -345,7 +345,7 @@ class RepairStory(RolloutStory):
         self.note = "a person has decided"
 
     def delay_task(self, *changes, first=(), meanwhile):
-        """Returns the status of an unasked task, after it has stopped. Something happens before it makes the changes."""
+        """Returns the last status of an unasked task. Something happens before it makes the changes."""
         check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"operation": "Run"}
         steps = [change | {"name": f"step-{number}"} for number, change in enumerate([*first, check, *changes])]
         task = self.request("delayed", changes=steps)
