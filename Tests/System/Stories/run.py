@@ -36,8 +36,8 @@ from writes import WriteStory
 
 FIXED_SEEDS = range(1, 8)
 FIXED_SERIES = ("s1-6", "s7-12", "s529652448")
-# One takes both cores of a small machine with a burst of writes, and the other changes the priority of all new pods.
-ALONE = ("many-roles", "default-class", "negative-priority", "remembered-revision")
+# They take both cores of a small machine with a burst of requests, or change something for the whole cluster.
+ALONE = ("many-roles", "large-release", "default-class", "negative-priority", "remembered-revision")
 # Seconds before the set-up of a story, and between two restarts of the controller.
 SPACING, UPTIME = 2, 100
 # How long the controller remembers a deleted policy, with a margin.
