@@ -42,9 +42,13 @@ ALONE = ("many-roles", "large-release", "default-class", "negative-priority", "r
 SPACING, UPTIME = 2, 100
 # How long the controller remembers a deleted policy, with a margin.
 SETTLING = 40
+# What Interlock answers when a busy machine makes it miss a deadline. A few such stories get a second try.
+OVERLOAD = ("it could not be planned within", "has not answered the controller's requests in time")
+MOST_SECOND_TRIES = 3
+overloaded = []
 
 
-def tell(world, name, turn):
+def tell(world, name, turn, prefix="story"):
     plot = find(name)
     kinds = {
         "pool": PoolStory,
@@ -67,7 +71,7 @@ def tell(world, name, turn):
         "chart": ChartStory,
         "write": WriteStory,
     }
-    story = kinds.get(plot.end, EndStory)(world, f"story-{name}", plot)
+    story = kinds.get(plot.end, EndStory)(world, f"{prefix}-{name}", plot)
     try:
         # A set-up waits for the controller and for a pod, so a busy machine starts fewer stories.
         with turn:
@@ -82,6 +86,8 @@ def tell(world, name, turn):
         print(f"  its pods at {timestamp()}: {story.describe_pods()}", flush=True)
         report = story.interlock("status", "-o", "json", check=False) + json.dumps(story.events(), indent=1)
         (world.folder / f"{story.name}.log").write_text(report)
+        if name in NAMED and any(words in str(error) for words in OVERLOAD):
+            overloaded.append(name)
         return False
     print(f"ok {name} ({plot}): {story.note}", flush=True)
     return True
@@ -122,6 +128,11 @@ def main():
             for name in (name for name in names if name in ALONE):
                 told.append(pool.submit(tell, world, name, turn))
                 wait(told)
+            if int(os.environ.get("TEST_ATTEMPTS", "1")) > 1 and len(overloaded) <= MOST_SECOND_TRIES:
+                for name in list(overloaded):
+                    print(f"a second try for {name}, alone, because the machine was too busy", flush=True)
+                    told.append(pool.submit(tell, world, name, turn, "again"))
+                    wait(told)
     finally:
         world.stop()
     for crash in set(crashes):
