@@ -315,11 +315,14 @@ class RepairStory(RolloutStory):
         test = {"operation": "Run", "target": {"apiVersion": "batch/v1", "kind": "Job", "name": "check"}, "spec": check}
         steps = [change | {"name": f"step-{number}"} for number, change in enumerate([*changes, test])]
         task = self.request("failing", changes=steps, onFailure="Rollback")
+        self.finish_check(meanwhile, code=1)
+        return task
+
+    def finish_check(self, meanwhile, code):
         until("the check runs", lambda: self.observer.running(self.name, "check"))
         meanwhile()
         (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
-        self.world.kubelets.finish(pod, code=1)
-        return task
+        self.world.kubelets.finish(pod, code=code)
 
     def exclusive_job(self):
         """Creates a CronJob that forbids overlaps. Returns its template, which only `Repair` lets an agent run."""
@@ -350,10 +353,7 @@ class RepairStory(RolloutStory):
         steps = [change | {"name": f"step-{number}"} for number, change in enumerate([*first, check, *changes])]
         task = self.request("delayed", changes=steps)
         require(self.status(task)["verdict"]["decision"] == "Allow", self.status(task)["verdict"])
-        until("the check runs", lambda: self.observer.running(self.name, "check"))
-        meanwhile()
-        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
-        self.world.kubelets.finish(pod, code=0)
+        self.finish_check(meanwhile, code=0)
         ends = "AwaitingApproval", "Succeeded", "Failed", "Denied"
         until("it stops", lambda: self.status(task)["phase"] in ends or self.observer.running(self.name, "nightly"), 60)
         return self.status(task)
