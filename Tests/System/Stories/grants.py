@@ -566,14 +566,12 @@ class GrantStory(EndStory):
         """A person raises workloads just after their creation, before Interlock has measured the new pods."""
         self.begin(gpus=2)
         self.world.kubelets.stalled.add((self.name, "work"))
-        # A controller that stops drops the events that it has not sent yet.
-        with self.world.uptime:
-            for name in "abcd":
-                server = self.passes(self.named("Deployment", name))
-                until("the grant counts it", lambda: self.status(self.grant)["grant"].get("gpus"), every=0.1)
-                self.person.patch(server, {"spec": {"replicas": 3}})
-                until("it has left the grant", lambda: not self.status(self.grant)["grant"].get("gpus"), seconds=120)
-            notes = until("all are reported", lambda: len(found := self.takeovers()) == 4 and found)
+        for name in "abcd":
+            server = self.passes(self.named("Deployment", name))
+            until("the grant counts it", lambda: self.status(self.grant)["grant"].get("gpus"), every=0.1)
+            self.person.patch(server, {"spec": {"replicas": 3}})
+            until("it has left the grant", lambda: not self.status(self.grant)["grant"].get("gpus"), seconds=120)
+        notes = until("all are reported", lambda: len(found := self.takeovers()) == 4 and found)
         require(all("20.64 USD per hour" in note for note in notes), f"the notices say: {notes}")
         self.note = "the notices had the new cost"
 

@@ -69,10 +69,15 @@ public final class EventRecorder: Service {
                 await group.next()
                 group.cancelAll()
             }
-        } onGracefulShutdown: { [continuation, stopping] in
-            continuation.finish()
-            stopping.reach()
+        } onGracefulShutdown: {
+            self.finish()
         }
+    }
+
+    /// Has the effect of a graceful shutdown, for a recorder that runs outside of a service group.
+    package func finish() {
+        continuation.finish()
+        stopping.reach()
     }
 
     private func write() async {

@@ -187,8 +187,9 @@ public final class InterlockController: Service {
         // Not a child task: the journal must outlast everything that adds to it, however the controller is stopped.
         let recording: Task<Void, Never>? = journal.map { journal in Task { await journal.run() } }
         let storing: Task<Void, any Error>? = verdicts.map { verdicts in Task { try await verdicts.run() } }
+        // Detached from a graceful shutdown, during which reconciles and reviews finish and still record events.
+        let reporting: Task<Void, Never> = Task.detached { [events] in await events.run() }
         await withDiscardingTaskGroup { group in
-            group.addTask { await self.events.run() }
             group.addTask { await self.cluster.run() }
             group.addTask { await self.capacity.run() }
             group.addTask { await self.workloads.run() }
@@ -204,12 +205,18 @@ public final class InterlockController: Service {
             if let observer { group.addTask { await observer.run() } }
             for controller in controllers.all { group.addTask { await controller.run() } }
         }
+        events.finish()
         recording?.cancel()
         storing?.cancel()
         await recording?.value
         await finishJournal()
         _ = await storing?.result
         if let verdicts { _ = await Waiting.atMost(.seconds(2)) { await verdicts.flush() } }
+        await withTaskCancellationHandler {
+            await reporting.value
+        } onCancel: {
+            reporting.cancel()
+        }
     }
 
     /// Records what remains. The webhook answers a little longer than the controller runs, so call it again after that.
