@@ -10,6 +10,9 @@ package struct Neighbors: Sendable, Hashable {
         package var labels: [String: String] = [:]
         package var isMetadataOnly: Bool = false
 
+        /// For a built-in kind.
+        package static func all(_ kind: TargetKind) -> Query { Query(kind: kind.inVersion1) }
+
         static func pods(_ labels: [String: String] = [:]) -> Query {
             Query(kind: ResourceKind(group: "", version: "v1", kind: "Pod", plural: "pods"), labels: labels)
         }
@@ -63,6 +66,9 @@ extension TargetKind {
 }
 
 extension TargetChange {
+    /// For a new Job: whether its namespace has a CronJob, of which it could be a run.
+    package var isBesideCronJobs: Bool { !state.neighbors.objects(of: .cronJob).isEmpty }
+
     /// The PodDisruptionBudget as the change leaves it; nil for a deletion, and for other kinds.
     package var resultingDisruptionBudget: JSONValue? {
         let budgets: ResourceKind = Neighbors.Query.budgets.kind

@@ -107,6 +107,7 @@ public struct WorkloadList: Sendable, Hashable {
         for workload in changed where request.agent != nil && !workload.grows {
             noteLowering(of: workload, in: request.namespace)
         }
+        for workload in changed where !workload.grows { stopAwaitingWrite(before: workload, in: request) }
         // A Job uses capacity on its pool even if it adds no cost.
         guard changed.contains(where: \.grows) else { return hold }
         let now = context.now.withoutFraction
@@ -139,6 +140,18 @@ public struct WorkloadList: Sendable, Hashable {
             hold.entries.append(Hold.Entry(before: workload.counted, held: entry))
         }
         return hold
+    }
+
+    /// A change that starts from the reserved size proves that the write of that size was stored. A later reading could not tell,
+    /// because the change takes it away again.
+    private mutating func stopAwaitingWrite(before workload: WorkloadChange, in request: ChangeRequest) {
+        let stored: WorkloadAmount = WorkloadAmount(workload.most.before)
+        for (index, entry) in entries.enumerated()
+        where entry.isTarget(of: workload.change, in: request) && entry.uid == workload.change.targetUID
+            && entry.amount.beyond(stored) == .zero && entry.gpusOnPool ?? 0 <= workload.most.before.gpusOnPool
+        {
+            entries[index].reservedUntil = nil
+        }
     }
 
     /// Makes the payer of a workload pay for its dependents, which are about to lose their owner.
@@ -216,7 +229,10 @@ public struct WorkloadList: Sendable, Hashable {
         }
         let most = size(.most)
         let isStored = live != nil && most.gpusOutside >= entry.gpus && most.hourly >= entry.hourly
-        let isReserved = entry.isReserved(at: now) && !isStored
+        // A Job that has finished before this reading never shows its size, and no write starts it again.
+        let object: JSONValue = ["status": live?.state.status ?? [:]]
+        let hasFinished: Bool = live?.targetUID == entry.uid && object.hasFinishedForGood(as: entry.kind)
+        let isReserved = entry.isReserved(at: now) && !isStored && !hasFinished
         let keepsAdmittedSize = reading.mayStillBeWritten || isReserved
         let seen = workloads[entry.id]
         guard keepsAdmittedSize || most.isUnbound || seen?.hasPods == true else {
@@ -265,6 +281,13 @@ public struct WorkloadList: Sendable, Hashable {
         ended.endedAt = now
         ended.unapproved = []
         entries.append(ended)
+    }
+}
+
+extension JSONValue {
+    /// Whether it is a Job or a pod that has succeeded or failed. Unlike the kinds of operators, these never run again.
+    package func hasFinishedForGood(as kind: TargetKind) -> Bool {
+        kind == .job ? isFinishedJob : kind == .pod && PodView(self).isFinished
     }
 }
 

@@ -94,6 +94,49 @@ struct WriteOutcomeTests {
         }
     }
 
+    @Test("GPUs are free as soon as their Job has finished or their workload is deleted", arguments: [false, true])
+    func endedWork(isJob: Bool) async throws {
+        try await WriteStage.run(policy: { _ in }) { stage in
+            let kind = isJob ? ResourceKind.job : WriteStage.deployment
+            // The pool has 16 GPUs, and the workload has 2.
+            try await stage.policy {
+                $0.match.kinds += [TargetKind(group: "batch", name: "Job")]
+                $0.allow = [Allowance()]
+                $0.allow?[0].actions = [.any]
+                $0.bounds = PolicyBounds()
+                $0.bounds?.maxGPUs = 20
+            }
+            let policy = ObjectKey(name: "guard")
+            try await stage.cluster.expect(GuardPolicy.self, policy, to: "count all") { $0.status.gpusCommitted == 18 }
+            var hook = WriteStage.workload("hook", replicas: 2)
+            if isJob {
+                hook = hook.merging(patch: [
+                    "apiVersion": "batch/v1", "kind": "Job",
+                    "spec": [
+                        "replicas": .null, "selector": .null, "parallelism": 2,
+                        "template": ["spec": ["restartPolicy": "Never"]],
+                    ],
+                ])
+            }
+            // The watch does not see a change between these writes, as if all had happened at once.
+            let stored = try await stage.cluster.access.create(
+                kind, in: stage.namespace, hook.merging(patch: ["spec": [isJob ? "parallelism" : "replicas": 0]]))
+            let whole = stored.merging(patch: ["spec": hook["spec"] ?? [:]])
+            let creation = try await stage.ask("CREATE", about: "hook", kind, ["object": whole])
+            try #require(creation.refusal == nil, "\(creation)")
+            #expect(try await !stage.attempt(Self.four).isAllowed)
+            if isJob {
+                let status: JSONValue = ["status": ["conditions": [["type": "Complete", "status": "True"]]]]
+                _ = try await stage.cluster.access.merge(stage.reference("hook", kind), status, into: .status)
+            } else {
+                #expect(try await stage.ask("DELETE", about: "hook", kind, ["oldObject": whole]).refusal == nil)
+                let uid = try #require(stored[path: "metadata", "uid"]?.stringValue)
+                try await stage.cluster.access.delete(stage.reference("hook"), uid: uid, resourceVersion: nil)
+            }
+            #expect(try await stage.write(Self.four))
+        }
+    }
+
     @Test("while the ledger cannot be written, at most one write passes without a record")
     func ledgerOutage() async throws {
         try await LeaseScenario.withCluster { leases in

@@ -164,6 +164,7 @@ package struct WorkloadReader: Sendable {
         var change = TargetChange(unchanged: object)
         // A suspended Job still counts, because its task is waiting for it to run.
         if entry.kind == .job { change.operation = .run }
+        change.targetUID = object[path: "metadata", "uid"]?.stringValue
         let start = object[path: "status", "startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
         // The account that reads the workloads of a removed agent may list neither LimitRanges nor autoscalers.
         return (try await Impersonation.$current.withValue(nil) { try await described(change, scaler: scaler) }, start)
