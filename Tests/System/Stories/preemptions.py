@@ -226,8 +226,7 @@ class PreemptionStory(RolloutStory):
         self.prepare_priorities()
         self.ranked_server("db", 0, memory="1000Gi")
         items = [self.ranked_server(name, 0, self.name, memory="300Gi") for name in "ab"]
-        with self.world.uptime, ThreadPoolExecutor() as pool:
-            patiently(lambda: self.agent.patch(items[0], {"spec": {"replicas": 2}}, "?dryRun=All"))
+        with self.undisturbed(), ThreadPoolExecutor() as pool:
             sent = [pool.submit(self.agent.patch, item, {"spec": {"replicas": 2}}) for item in items]
             errors = [str(write.exception()) for write in sent]
         require(sum("preempt up to 1" in text for text in errors) == 1, f"concurrent scale-ups: {errors}")

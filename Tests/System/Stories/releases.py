@@ -49,12 +49,7 @@ class ReleaseStory(Team):
             (self.chart / f"templates/{number}.yaml").write_text(json.dumps(item))
 
     def helm(self, *arguments):
-        # Helm does not repeat a write that a restart refuses.
-        with self.world.uptime:
-            probe = make("ConfigMap", "probe", self.name)
-            patiently(
-                lambda: self.agent.send("POST", self.admin.collection("ConfigMap", self.name) + "?dryRun=All", probe)
-            )
+        with self.undisturbed():
             identity = ["--kube-as-user", self.name, "--kube-as-group", "ai-agents"]
             return run("helm", *arguments, "-n", self.name, *identity, check=False)
 

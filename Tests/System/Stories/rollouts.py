@@ -91,11 +91,7 @@ class RolloutStory(Team):
         """A person rolls out a bad revision, and the agent returns without an approval."""
         self.admin.patch(item, patch, media="strategic-merge-patch+json")
         until("the rollout is stuck", lambda: self.status(item)["replicas"] == 2)
-        with self.world.uptime:
-            identity = ["-n", self.name, "--as", self.name, "--as-group", "ai-agents"]
-            # kubectl does not repeat a write that a new leader refuses.
-            patiently(lambda: self.agent.patch(item, {"metadata": {"labels": {"probe": "1"}}}))
-            run("kubectl", "rollout", "undo", "deployment/chat", *options, *identity)
+        self.kubectl("rollout", "undo", "deployment/chat", *options)
         until("the bad pod is gone", lambda: self.status(item)["replicas"] == 1)
         self.note = "the undo passed"
 

@@ -98,7 +98,7 @@ def parse():
     parser.add_argument("stories", nargs="*", help=f"seeds, series such as s7 or s1-10, or some of: {', '.join(NAMED)}")
     parser.add_argument("--new", type=int, default=0, metavar="COUNT", help="tell so many stories with new seeds")
     parser.add_argument("--series", type=int, default=0, metavar="COUNT", help="send so many series with new seeds")
-    parser.add_argument("--width", type=int, default=24, help="stories at a time (default: 24)")
+    parser.add_argument("--width", type=int, default=20, help="stories at a time (default: 20)")
     options = parser.parse_args()
     for name in options.stories:
         if not find(name):

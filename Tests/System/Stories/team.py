@@ -3,8 +3,9 @@
 import json
 import re
 import time
+from contextlib import contextmanager
 
-from api import Client, Failure, Refusal, make, require, until
+from api import Client, Failure, Refusal, make, require, run, until
 
 GRACE = 5
 
@@ -48,9 +49,24 @@ class Team:
         self.owned.append(item)
         return patiently(lambda: self.admin.create(item))
 
+    @contextmanager
+    def undisturbed(self):
+        """For clients that do not repeat a write: Interlock judges those of the agent, and does not restart."""
+        with self.world.uptime:
+            probe = make("ConfigMap", "probe", self.name)
+            patiently(
+                lambda: self.agent.send("POST", self.admin.collection("ConfigMap", self.name) + "?dryRun=All", probe)
+            )
+            yield
+
+    def kubectl(self, *arguments):
+        with self.undisturbed():
+            return run("kubectl", *arguments, "-n", self.name, "--as", self.name, "--as-group", "ai-agents")
+
     def tear_down(self):
         # A restart can be minutes away, and the next stories need the GPUs.
         self.admin.delete(self.owned[0])
+        self.world.finished.append(self.name)
         items = [*self.owned[1:], make("GuardPolicy", f"interlock-halt-{self.policy}")]
         self.world.discard([item for item in items if "namespace" not in item["metadata"]])
 

@@ -37,7 +37,7 @@ class TogetherStory(Team):
         # The replacements stay unready.
         self.world.kubelets.stalled.add((self.name, "parallel"))
         pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "parallel"]
-        with self.world.uptime, ThreadPoolExecutor() as pool:
+        with self.undisturbed(), ThreadPoolExecutor() as pool:
             refusals = list(pool.map(lambda pod: self.refusal(lambda: self.agent.delete(pod)), pods))
         require(sum("last ready pod" in text for text in refusals) == 1, f"concurrent deletions: {refusals}")
 

@@ -58,6 +58,8 @@ class World:
         self.program, self.folder, self.admin = program, folder, Client(folder, "setup")
         self.processes, self.messages, self.outages = {}, [], []
         self.uptime = Uptime()
+        # The namespaces of the stories that have passed.
+        self.finished = []
         self.discarded, self.is_restart_near = deque(), False
         self.webhook_port, self.metrics_port = free_port(), free_port()
 
@@ -136,9 +138,25 @@ class World:
         self.outages.append(outage)
         self.processes["controller"].terminate()
         self.processes["controller"].wait()
+        self.prune_ledger()
         self.start_controller()
         outage[1] = time.time()
         self.is_restart_near = False
+
+    def prune_ledger(self):
+        """Drops the records of finished stories. They would stay for an hour, and slow down every later admission."""
+        ledgers, finished = self.admin.send("GET", self.admin.collection("SpendLedger"))["items"], set(self.finished)
+        ledger = next((item for item in ledgers if item["metadata"]["name"] == "interlock-workloads"), {})
+        if "status" not in ledger:
+            return
+        status = {
+            field: [entry for entry in entries if entry["namespace"] not in finished]
+            for field, entries in ledger["status"].items()
+            if field in ("grants", "increases", "leases", "operations", "workloads")
+        }
+        controller = self.admin.named("interlock")
+        controller.user = {"Impersonate-User": "system:serviceaccount:interlock-system:interlock"}
+        controller.patch(ledger, {"status": status}, "/status")
 
     def discard(self, items):
         """Deletes them, but not just before a restart: an unknown deleted policy holds the changes of all stories."""

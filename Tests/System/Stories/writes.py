@@ -216,8 +216,7 @@ class WriteStory(Team):
             patiently(functools.partial(self.agent.create, item))
         budget = self.protect("both", 2, "a", "b")
         until("all pods are ready", lambda: self.status(budget)["currentHealthy"] == 4)
-        with self.world.uptime, ThreadPoolExecutor() as pool:
-            patiently(lambda: self.agent.patch(items[0], {"metadata": {"labels": {"probe": "1"}}}))
+        with self.undisturbed(), ThreadPoolExecutor() as pool:
             errors = [str(sent.exception()) for sent in [pool.submit(self.agent.delete, item) for item in items]]
         require(sum("both requires 2" in text for text in errors) == 1, f"concurrent deletions: {errors}")
         self.note = "one deletion has waited"
