@@ -1,6 +1,7 @@
 """Repairs that need no person, by direct writes and by tasks."""
 
 import functools
+import json
 import time
 
 from api import make, require, run, seconds, timestamp, until
@@ -369,9 +370,7 @@ class RepairStory(RolloutStory):
     def replaced_run(self):
         """A task deletes the agent's stuck run of a CronJob and starts another, as two direct writes may."""
         start = change_of(make("Job", "again", self.name, spec=self.exclusive_job())) | {"operation": "Run"}
-        stuck = "create", "job", "stuck", "--from=cronjob/nightly", "-n", self.name
-        with self.world.uptime:
-            run("kubectl", *stuck, "--as", self.name, "--as-group", "ai-agents")
+        self.kubectl("create", "job", "stuck", "--from=cronjob/nightly")
         until("it runs", lambda: self.observer.running(self.name, "nightly"))
         delete = {"name": "delete", "operation": "Delete", "target": start["target"] | {"name": "stuck"}}
         task = self.request("again", changes=[delete, start | {"name": "start"}])
@@ -446,19 +445,83 @@ class RepairStory(RolloutStory):
             patiently(functools.partial(self.agent.delete, item))
         self.note = "only the agent's own work has gone unasked"
 
+    def raised_creation(self):
+        """An agent's creation stays its own if it or its autoscaler adds replicas, but not if a person does."""
+        names = "own", "scaled", "raised", "woken", "attached", "widened"
+        own, scaled, raised, woken, attached, widened = items = [self.workload("Deployment", n, 1, 0) for n in names]
+
+        def scale(client, item, replicas):
+            patiently(lambda: client.patch(item, {"spec": {"replicas": replicas}}, "/scale"))
+
+        for item in items:
+            patiently(functools.partial(self.agent.create, item))
+        for name, least in ("scaled", 2), ("widened", 1):
+            patiently(functools.partial(self.agent.create, self.scaler_of(name, 2, least)))
+        self.person.create(self.scaler_of("attached", 2, least=2))
+        self.person.patch(self.scaler_of("widened", 2), {"spec": {"minReplicas": 2}})
+        scale(self.agent, woken, 3)
+        until("it has grown", lambda: self.status(woken).get("readyReplicas") == 3)
+        self.pass_second()
+        for client, item, replicas in (self.agent, woken, 0), (self.person, woken, 2), (self.person, raised, 2):
+            scale(client, item, replicas)
+        scale(self.agent, own, 2)
+        until("all run", lambda: all(self.status(item).get("readyReplicas") == 2 for item in items))
+        for item in raised, woken, attached, widened:
+            self.refused(functools.partial(scale, self.agent, item, 0), "ready pods")
+            self.refused(functools.partial(self.agent.delete, item), "deletes a Deployment")
+        scale(self.agent, raised, 1)
+        self.refused(lambda: self.agent.delete(raised), "deletes a Deployment")
+        for item in own, scaled:
+            patiently(functools.partial(self.agent.delete, item))
+        self.note = "only the agent's own work has gone unasked"
+
+    def pass_second(self):
+        """Managed fields and the ledger have whole seconds, so a write counts as later only in the next one."""
+        end = int(time.time()) + 1
+        until("a second has passed", lambda: time.time() > end)
+
+    def created_overlap(self):
+        """Two runs overlap whether `Repair` or `Create` covers the second."""
+        nightly = self.workload("CronJob", "nightly", 1, 0)
+        nightly["spec"]["schedule"] = "0 3 29 2 *"
+        self.person.create(nightly)
+        first, second = (make("Job", name, self.name, spec=nightly["spec"]["jobTemplate"]["spec"]) for name in "ab")
+        patiently(lambda: self.agent.create(first))
+        task = self.refused(lambda: self.agent.create(second), "CronJob nightly, which allows no concurrent runs")
+        self.admit(make("AgentTask", task, self.name))
+        patiently(lambda: self.agent.create(second))
+        # Neither a new release of the CronJob nor a further variable makes it another program.
+        run("kubectl", "set", "image", "cronjob/nightly", "main=example.com/model:2", "-n", self.name)
+        third = json.loads(self.kubectl("create", "job", "c", "--from=cronjob/nightly", "--dry-run=client", "-ojson"))
+        third["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "DEBUG", "value": "1"}]
+        self.refused(lambda: self.agent.create(third), "allows no concurrent runs")
+        weekly = self.workload("CronJob", "weekly", 1, 0)
+        weekly["spec"]["schedule"] = "0 3 29 2 *"
+        self.person.create(weekly)
+        self.kubectl("create", "job", "d", "--from=cronjob/weekly")
+        self.note = "the second run has waited"
+
+    def approved_overlap(self):
+        """A person has approved a task for another reason, before the CronJob began to run."""
+        start = change_of(make("Job", "once", self.name, spec=self.exclusive_job())) | {"operation": "Run"}
+        check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"operation": "Run"}
+        check["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "other"}}]
+        task = self.request("approved", changes=[check | {"name": "check"}, start | {"name": "start"}])
+        require(self.status(task)["verdict"]["decision"] == "RequireApproval", self.status(task)["verdict"])
+        manual = "kubectl", "create", "job", "manual", "--from=cronjob/nightly", "-n", self.name
+        self.finish_check(lambda: run(*manual), code=0)
+        until("it asks again", lambda: self.status(task)["phase"] == "AwaitingApproval", 60)
+        require("allows no concurrent runs" in str(self.status(task)["plan"]), "the plan omits the overlap")
+        require(len(self.observer.of(self.name, "nightly")) <= 1, "two runs overlap")
+        self.note = "the task has asked again"
+
     def own_run(self):
         """An agent may delete its CronJob together with the runs that it has started, but not with a person's."""
         nightly = self.workload("CronJob", "nightly", 1, 0)
         nightly["spec"]["schedule"] = "0 3 29 2 *"
         patiently(lambda: self.agent.create(nightly))
-        start = "kubectl", "create", "job", "--from=cronjob/nightly", "-n", self.name
-        with self.world.uptime:
-            until(
-                "it is started",
-                lambda: "created" in run(*start, "own", "--as", self.name, "--as-group", "ai-agents", check=False),
-                every=1,
-            )
-        run(*start, "other")
+        self.kubectl("create", "job", "own", "--from=cronjob/nightly")
+        run("kubectl", "create", "job", "other", "--from=cronjob/nightly", "-n", self.name)
         until("both run", lambda: self.observer.running(self.name, "nightly") == 2)
         self.refused(lambda: self.agent.delete(nightly), "started by hand")
         run("kubectl", "delete", "job", "other", "-n", self.name)

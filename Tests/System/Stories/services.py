@@ -2,10 +2,10 @@
 
 import functools
 import re
-import time
 
 from api import Refusal, make, require, run, until
 from repairs import RepairStory, change_of
+from rollouts import image
 from team import patiently
 
 
@@ -48,11 +48,6 @@ class ServiceStory(RepairStory):
         task = self.fail_task(*changes, meanwhile=meanwhile)
         until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
         return self.status(task)["message"]
-
-    def pass_second(self):
-        """Managed fields have whole seconds, so a write counts as later only in the next one."""
-        end = int(time.time()) + 1
-        until("a second has passed", lambda: time.time() > end)
 
     def point(self, service, role):
         self.pass_second()
@@ -171,7 +166,7 @@ class ServiceStory(RepairStory):
         require(status["steps"][0]["phase"] == "Done", status["steps"])
         self.note = "the task has said what it has done, and why it has stopped"
 
-    def adopted_pods(self):
+    def adopted_job(self):
         """A Service can also come to depend on a Job or a bare pod."""
         service = self.person.create(self.serve(role="blue"))
         for kind in "Job", "Pod":
@@ -216,3 +211,70 @@ class ServiceStory(RepairStory):
         message = self.roll_back(change_of(web), meanwhile=expose)
         require("all changes were rolled back" in message, message)
         self.note = "its own Service has not held the rollback"
+
+    def member(self, kind, name):
+        item = self.workload(kind, name, 1, 0)
+        (item if kind == "Pod" else item["spec"]["template"])["metadata"]["labels"] = {"role": name, "app": "chat"}
+        return item
+
+    def join(self, client, kind, name):
+        self.pass_second()
+        item = self.member(kind, name)
+        patiently(lambda: client.create(item))
+        until(f"{name} is ready", lambda: self.ready_pods(name))
+        return item
+
+    def joined_service(self):
+        """An agent may delete its Service, but not after a person's workload has come to serve through it."""
+        service, standby = self.serve(app="chat"), self.member("Deployment", "standby")
+        self.person.create(standby | {"spec": standby["spec"] | {"replicas": 0}})
+        patiently(lambda: self.agent.create(service))
+        self.join(self.agent, "Deployment", "web")
+        for kind in "Deployment", "StatefulSet", "Pod":
+            item = self.join(self.person, kind, kind.lower())
+            self.refused(lambda: self.agent.delete(service), "ready pods out of the Service")
+            self.person.delete(item)
+            until("it is gone", lambda kind=kind: not self.observer.existing(self.name, kind.lower()))
+        self.person.patch(standby, {"spec": {"replicas": 1}})
+        until("it is awake", lambda: self.ready_pods("standby"))
+        self.refused(lambda: self.agent.delete(service), "ready pods out of the Service")
+        self.person.delete(standby)
+        until("it is gone", lambda: not self.observer.existing(self.name, "standby"))
+        (pod,) = self.ready_pods("other")
+        self.person.patch(make("Pod", pod, self.name), {"metadata": {"labels": {"app": "chat"}}})
+        self.refused(lambda: self.agent.delete(service), "ready pods out of the Service")
+        self.person.patch(make("Pod", pod, self.name), {"metadata": {"labels": {"app": None}}})
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        patiently(lambda: self.agent.delete(service))
+        self.note = "only the person's pods have held the Service"
+
+    def exposed_neighbor(self):
+        """The pods that were there before the Service lose nothing with it."""
+        for kind in "Deployment", "StatefulSet":
+            self.join(self.person, kind, kind.lower())
+        service = self.serve(app="chat")
+        for send in self.agent.create, self.agent.delete:
+            patiently(functools.partial(send, service))
+        release = change_of(self.member("Deployment", "deployment")) | {"spec": image("2")}
+        message = self.roll_back(release, change_of(service), meanwhile=lambda: self.replace_pod("deployment"))
+        require("all changes were rolled back" in message, message)
+        self.note = "the Service has gone unasked"
+
+    def kept_backend(self):
+        """A person who takes over the agent's workload needs its Service too."""
+        keep = {"metadata": {"annotations": {"interlock.dev/keep": "true"}}}
+        for name, edit in ("kept", keep), ("raised", {"spec": {"replicas": 2}}):
+            item, service = self.own_server(name), self.serve(role=name)
+            service["metadata"]["name"] = name
+            patiently(functools.partial(self.agent.create, service))
+            self.person.patch(item, edit)
+            self.refused(functools.partial(self.agent.delete, service), "out of the Service")
+        self.note = "both Services have stayed"
+
+    def joined_task(self):
+        """The same for the rollback of a task."""
+        changes = map(change_of, (self.serve(app="chat"), self.member("Deployment", "web")))
+        message = self.roll_back(*changes, meanwhile=lambda: self.join(self.person, "Deployment", "theirs"))
+        require("out of the Service" in message, message)
+        require("chat" in run("kubectl", "get", "services", "-n", self.name, "-oname"), message)
+        self.note = "the Service has stayed"

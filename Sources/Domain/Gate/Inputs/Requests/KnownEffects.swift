@@ -40,6 +40,28 @@ struct EmptiedService: Sendable, Hashable {
     var text: String { "leaves Service \(name) without a ready pod" }
 }
 
+/// A workload or an autoscaler beside the target. One that an operator or a CronJob has made stands for its owner.
+struct RelatedObject: Sendable, Hashable {
+    let id: WorkloadID
+    let uid: String
+    /// Nil for an owner, which is not read.
+    let object: JSONValue?
+
+    init(_ object: JSONValue, of kind: TargetKind) {
+        let owner: WorkloadID? = WorkloadState(of: object).controller
+        id = owner ?? WorkloadID(kind, PodView(object).name)
+        uid = (owner == nil ? PodView(object).uid : PodView(object).controller?.uid) ?? ""
+        self.object = owner == nil ? object : nil
+    }
+}
+
+/// A workload with ready pods behind a Service.
+struct ServiceBackend: Sendable, Hashable {
+    let workload: RelatedObject
+    /// Whether the Service has selected one of them since its creation. Otherwise, somebody may have started them because it exists.
+    var wasSelected: Bool
+}
+
 struct FoundEffect: Sendable, Hashable {
     let effect: PlannedEffect
     /// Whether it only ends the target's own work, which its creator may do. Other effects reach beyond the target.
@@ -53,6 +75,8 @@ struct FoundEffect: Sendable, Hashable {
     /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
     var jobUIDs: [String] = []
     var service: EmptiedService?
+    /// For the deletion of a Service, which is its creator's own work only if nobody else needs it for these.
+    var backends: [ServiceBackend] = []
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
     /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.

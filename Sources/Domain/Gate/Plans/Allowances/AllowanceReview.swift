@@ -38,6 +38,8 @@ struct AllowanceReview: Sendable {
     private(set) var revertsJobs: Bool = false
     /// The emptied Services that are the requester's own, or that return to their state before its change.
     private(set) var revertedServices: [EmptiedService] = []
+    /// Whether it may also take the traffic from all of `FoundEffect.backends`.
+    private(set) var revertsBackends: Bool = false
     private var listed: Set<AllowedAction> = []
 
     /// Whether a grant covers the change instead.
@@ -76,6 +78,7 @@ struct AllowanceReview: Sendable {
             review(.revert, decoded.differences, reverting, bounds)
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
             revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
+            revertsBackends = own.mayDisconnect(decoded.found.flatMap(\.backends))
             revertedServices = decoded.found.compactMap(\.service).filter(own.mayEmpty)
             reviewAny(offers.listing(.any), bounds)
             return

@@ -10,7 +10,7 @@ struct OwnChanges {
     let request: ChangeRequest
     let context: GateContext
 
-    private var change: TargetChange { decoded.change }
+    var change: TargetChange { decoded.change }
 
     /// Whether the change stops an object that the requester created, or sets back exactly the fields of one of its changes.
     var isReversal: Bool {
@@ -79,88 +79,6 @@ struct OwnChanges {
             || context.commitments.leases.contains { $0.hasTarget(of: change, in: request.namespace) }
     }
 
-    /// Whether the requester created the target, and nobody has taken it over.
-    var isCreation: Bool {
-        let isTakenOver: Bool = context.commitments.leases.contains {
-            $0.isForeign == true && $0.from != nil && $0.uid != nil && $0.uid == change.targetUID
-        }
-        guard !isTakenOver, (change.state.annotationsBefore ?? change.state.annotations)[InterlockKey.keep] == nil
-        else {
-            return false
-        }
-        return !creations.isEmpty
-    }
-
-    /// Whether it also has the images, the keys or the selector that the requester has given it. Otherwise it holds somebody else's work.
-    var isUneditedCreation: Bool {
-        guard isCreation, !change.state.hasBinaryData, !steps(of: .revert).contains(where: { $0.name == takeoverName })
-        else { return false }
-        let edits: [History.Step] = steps(of: .revert).filter { $0.unmarkedName == editName }
-        // The steps of 0.4.0 have no mark.
-        return (creations + edits).contains { $0.mark == nil || $0.mark == mark(of: change.before) }
-    }
-
-    /// Notes that the requester gives its creation other images or keys; nil if it does not. If it overwrites somebody else's,
-    /// their pods can still run, so the object does not become its own again.
-    var edit: History.Step? {
-        guard change.operation == .apply, change.through == nil, change.before != nil,
-            mark(of: change.before) != mark(of: change.after), isCreation
-        else { return nil }
-        return isUneditedCreation ? step(editName, marking: change.after) : step(takeoverName)
-    }
-
-    private var creations: [History.Step] {
-        steps(of: .revert).filter { step in
-            let isPlanned: Bool =
-                step.unmarkedName == plannedName
-                && step.at.map { $0 <= change.state.createdAt ?? Timestamp(seconds: 0) } == true
-            return isPlanned || step.unmarkedName == change.targetUID.map { "created \($0)" }
-        }
-    }
-
-    /// Whether the requester has created all these objects with direct writes.
-    func hasCreated(_ uids: [String]) -> Bool {
-        Set(steps(of: .revert).compactMap(\.unmarkedName)).isSuperset(of: uids.map { "created \($0)" })
-    }
-
-    /// Whether the Service is the requester's own, or had no pods before the change that is set back.
-    func mayEmpty(_ service: EmptiedService) -> Bool {
-        let name: String = key(of: decoded.differences, from: change.state.generation)
-        let start: Timestamp? = steps(of: .revert).filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
-        return owns(service) || !service.hasComeToDepend(since: start)
-    }
-
-    /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
-    func owns(_ service: EmptiedService) -> Bool {
-        let own: [History.Step] = steps(of: .revert)
-        let names: [String?] = ["created \(service.uid)", "planned Service/\(service.name)"]
-        let edits: [History.Step] = own.filter { $0.unmarkedName == "edited \(service.uid)" }
-        // Times have whole seconds, so several edits can be the last.
-        let time: Timestamp? = edits.compactMap(\.at).max()
-        let last: [History.Step] =
-            edits.isEmpty ? own.filter { names.contains($0.unmarkedName) } : edits.filter { $0.at == time }
-        return last.contains { $0.mark == nil || $0.mark == Self.mark(of: service.spec, .service) }
-    }
-
-    private var takeoverName: String { "taken \(change.targetUID ?? "")" }
-    private var editName: String { "edited \(change.targetUID ?? "")" }
-
-    private func mark(of content: JSONValue?) -> String { Self.mark(of: content, change.kind) }
-
-    /// Without variables, which a reloader writes, and without values, which a digest would help to guess.
-    private static func mark(of content: JSONValue?, _ kind: TargetKind) -> String {
-        let parts: [JSONValue] =
-            switch kind {
-            case .configMap: (content?.objectValue ?? [:]).map(\.key).sorted().map(JSONValue.string)
-            case .service:
-                (content?["selector"].texts ?? [:]).map { "\($0.key)=\($0.value)" }.sorted().map(JSONValue.string)
-            default:
-                ["containers", "initContainers"].flatMap { WorkloadEnding.pod(in: content)?[$0]?.arrayValue ?? [] }
-                    .compactMap { $0["image"] }
-            }
-        return String(ContentDigest.sha256(.array(parts)).suffix(8))
-    }
-
     /// The replicas without those that the requester has added without approval. What others have added since remains.
     var earlierReplicas: Int? {
         let field: String = "\(change.kind.rawValue)/\(change.target)/spec/replicas"
@@ -169,7 +87,7 @@ struct OwnChanges {
         return max(own.lowest, present - (own.addedReplicas ?? present))
     }
 
-    private func steps(of action: AllowedAction) -> [History.Step] {
+    func steps(of action: AllowedAction) -> [History.Step] {
         let author = History.Step(.operation(action), by: request, at: context.now)
         return context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
             .filter { $0.subject == author.subject && $0.namespace == author.namespace && $0.hasRequester(of: author) }
@@ -197,50 +115,23 @@ struct OwnChanges {
         return isReturn ? nil : step("\(inverse) \(state(change.before)) \(state(change.after))")
     }
 
-    private var plannedName: String { String("planned \(change.kind.rawValue)/\(change.target)".prefix(400)) }
-
     /// With the UID, so that the digest does not confirm a guess at a hidden value.
     ///
     /// - Parameter generation: of the target before these differences. After any other write, the pods may be somebody
     ///   else's, so it counts if they stop all pods.
-    private func key(of differences: [FieldDifference], from generation: Int64?) -> String {
+    func key(of differences: [FieldDifference], from generation: Int64?) -> String {
         let stopsAll: Bool = differences.contains { $0.path == "/spec/replicas" && $0.to == 0 }
         let target: String = (change.targetUID ?? "") + (stopsAll ? generation.map { " \($0)" } ?? "" : "")
         let content: JSONValue = [.string(target), differences.sorted { $0.path < $1.path }.json]
         return "changed \(ContentDigest.sha256(content).suffix(32))"
     }
 
-    private func step(_ name: String, marking content: JSONValue?) -> History.Step {
-        step("\(name)\(History.Step.markSeparator)\(mark(of: content))")
-    }
-
     /// It counts toward no rate.
-    private func step(_ name: String) -> History.Step {
+    func step(_ name: String) -> History.Step {
         var step = History.Step(.operation(.revert), by: request, at: context.now)
         step.name = name
         return step
     }
-}
-
-extension History {
-    /// Lets the agent revert a creation whose stored attempt has another UID than the one that was judged.
-    mutating func moveCreation(from old: String, to new: String) {
-        guard var step = steps.first(where: { $0.isOwnChange && $0.unmarkedName == "created \(old)" }) else { return }
-        self = filter { !$0.isOwnChange || $0.name != step.name }
-        step.name = step.name?.replacing(old, with: new)
-        record([step])
-    }
-}
-
-extension History.Step {
-    /// No name of an object contains it.
-    fileprivate static let markSeparator: Character = "%"
-
-    fileprivate var unmarkedName: String? { name.map { String($0.prefix { $0 != Self.markSeparator }) } }
-    /// The digest of what the requester has put into its own object.
-    fileprivate var mark: String? { name?.split(separator: Self.markSeparator).dropFirst().first.map(String.init) }
-    /// An edit of a creation counts too.
-    var isOwnCreation: Bool { isOwnChange && name?.hasPrefix("changed ") == false }
 }
 
 extension FieldDifference {

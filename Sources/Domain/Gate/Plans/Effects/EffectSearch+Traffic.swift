@@ -32,9 +32,10 @@ extension EffectSearch {
             let isOutage: Bool =
                 lost == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
             let rest: String = isOutage ? ", and selects none that is ready now" : ""
+            let backends: [ServiceBackend] = isDeletion ? backends(of: serving, selectedBy: selector) : []
             add(
                 .workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service\(rest)",
-                isOwnWork: isDeletion, isOutage: isOutage)
+                isOwnWork: isDeletion, isOutage: isOutage, backends: backends)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }

@@ -43,7 +43,12 @@ struct EffectSearch {
             return
         }
         found = change.state.replacementEffects
-        if change.before != nil { searchExisting() } else { searchAdoption() }
+        if change.before != nil {
+            searchExisting()
+        } else {
+            searchAdoption()
+            searchOverlap()
+        }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
             add(.unknown, "has unknown effects together with another write that stops pods")
@@ -75,7 +80,11 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchPorts()
-            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 { searchEmptiedServices() }
+            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 {
+                searchEmptiedServices()
+                // They tell whether the workload is still its creator's own.
+                _ = answer(to: .autoscalers)
+            }
         }
     }
 
@@ -106,7 +115,8 @@ struct EffectSearch {
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = []
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = [],
+        backends: [ServiceBackend] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
@@ -115,7 +125,7 @@ struct EffectSearch {
             found.append(
                 FoundEffect(
                     effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers,
-                    jobUIDs: jobUIDs))
+                    jobUIDs: jobUIDs, backends: backends))
         }
     }
 
@@ -232,7 +242,7 @@ extension PolicySet {
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
     package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
         if let query = change.adoptionQuery, change.state.neighbors.answers[query] == nil { return [query] }
-        let mayBeRun: Bool = change.kind == .job && change.before == nil && allowsRunsOfCronJobs
+        let mayBeRun: Bool = change.kind == .job && change.before == nil
         if mayBeRun, change.state.neighbors.answers[.cronJobs] == nil { return [.cronJobs] }
         return change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
     }

@@ -45,9 +45,8 @@ extension ChangeRequest {
             let found: FoundEffect? = search.found.first { found in
                 if mustServe, found.effect.isOutage == true { return true }
                 if found.service != nil { return false }
-                guard !found.isLossOfAdded(by: change), !found.isCovered(by: planned.flatMap(\.effects)) else {
-                    return false
-                }
+                let isOwn: Bool = found.isLossOfAdded(by: change) && own.mayDisconnect(found.backends, in: plan)
+                guard !isOwn, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
                 return switch found.effect.type {
                 case .dataLost where change.kind == .configMap && change.operation == .delete:
                     !plan.workloadsCreated(before: change).isSuperset(of: found.users) || found.reachesOthers

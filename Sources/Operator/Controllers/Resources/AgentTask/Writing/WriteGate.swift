@@ -136,12 +136,14 @@ struct WriteGate: Sendable {
     private func obstacle(toRunning changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
         -> WriteResult?
     {
-        guard let plan = task.status.plan, let verdict = task.status.verdict, verdict.decision == .allow,
-            context.cluster.policySetNow.allowsRunsOfCronJobs
-        else { return nil }
+        guard let plan = task.status.plan, let verdict = task.status.verdict else { return nil }
         let request: ChangeRequest = try await withNeighbors(changes, of: task)
+        let mayBeRepair: Bool = verdict.decision == .allow && context.cluster.policySetNow.allowsRunsOfCronJobs
+        guard mayBeRepair || request.changes.contains(where: \.isBesideCronJobs) else { return nil }
         return judge(request, at: now) { snapshot throws(NotReady) in
-            try snapshot.evaluate(step: request, of: plan).runObstacle(since: verdict).map(WriteResult.differs)
+            let input: GateInput = try snapshot.evaluate(step: request, of: plan)
+            let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
+            return (loss ?? (mayBeRepair ? input.runObstacle(since: verdict) : nil)).map(WriteResult.differs)
         }
     }
 

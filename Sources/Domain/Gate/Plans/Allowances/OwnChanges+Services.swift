@@ -1,0 +1,39 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Finds out whether others have come to depend on a Service whose traffic a reversal would stop.
+extension OwnChanges {
+    /// Whether the workloads behind a deleted Service are the requester's own, or have served without it before.
+    ///
+    /// - Parameter plan: of the requester's task, whose changes can have replaced their pods.
+    func mayDisconnect(_ backends: [ServiceBackend], in plan: PlanStatus? = nil) -> Bool {
+        backends.allSatisfy { backend in
+            let workload: RelatedObject = backend.workload
+            if let isOwn = isStillOwn(workload) { return isOwn }
+            let isChanged: Bool =
+                plan?.changes.contains { WorkloadID($0.kind, $0.target) == workload.id } == true
+                || workload.object.map(change.isRolledBack) == true
+            return backend.wasSelected || (isChanged && workload.object?.hasKeepAnnotation != true)
+        }
+    }
+
+    /// Whether the Service is the requester's own, or had no pods before the change that is set back.
+    func mayEmpty(_ service: EmptiedService) -> Bool {
+        let name: String = key(of: decoded.differences, from: change.state.generation)
+        let start: Timestamp? = steps(of: .revert).filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
+        return owns(service) || !service.hasComeToDepend(since: start)
+    }
+
+    /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
+    func owns(_ service: EmptiedService) -> Bool {
+        let own: [History.Step] = steps(of: .revert)
+        let names: [String?] = ["created \(service.uid)", "planned Service/\(service.name)"]
+        let edits: [History.Step] = own.filter { $0.unmarkedName == "edited \(service.uid)" }
+        // Times have whole seconds, so several edits can be the last.
+        let time: Timestamp? = edits.compactMap(\.at).max()
+        let last: [History.Step] =
+            edits.isEmpty ? own.filter { names.contains($0.unmarkedName) } : edits.filter { $0.at == time }
+        return last.contains { $0.mark == nil || $0.mark == Self.mark(of: service.spec, .service) }
+    }
+}
