@@ -18,6 +18,7 @@ VERSIONS = {
     "autoscaling/v2": "HorizontalPodAutoscaler",
     "rbac.authorization.k8s.io/v1": "Role RoleBinding ClusterRole ClusterRoleBinding",
     "admissionregistration.k8s.io/v1": "ValidatingWebhookConfiguration MutatingWebhookConfiguration",
+    "coordination.k8s.io/v1": "Lease",
     "apiextensions.k8s.io/v1": "CustomResourceDefinition",
     "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",

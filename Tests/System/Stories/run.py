@@ -4,6 +4,7 @@ import argparse
 import json
 import os
 import random
+import statistics
 import sys
 import threading
 import time
@@ -46,6 +47,20 @@ SETTLING = 40
 OVERLOAD = ("it could not be planned within", "has not answered the controller's requests in time")
 MOST_SECOND_TRIES = 3
 overloaded = []
+# Beyond so many stories at a time, another one starts only while at most so many threads per core wait for their turn.
+LEAST_WIDTH, MOST_LOAD = 10, 3
+running = set()
+
+
+def wait_for_room():
+    """On a saturated machine, more stories at a time finish no sooner, and make Interlock miss its deadlines."""
+    while True:
+        samples = []
+        for _ in range(10):
+            time.sleep(SPACING / 10)
+            samples.append(int(Path("/proc/loadavg").read_text().split()[3].split("/")[0]))
+        if len(running) < LEAST_WIDTH or statistics.mean(samples) <= MOST_LOAD * os.cpu_count():
+            return
 
 
 def tell(world, name, turn, prefix="story"):
@@ -73,9 +88,9 @@ def tell(world, name, turn, prefix="story"):
     }
     story = kinds.get(plot.end, EndStory)(world, f"{prefix}-{name}", plot)
     try:
-        # A set-up waits for the controller and for a pod, so a busy machine starts fewer stories.
         with turn:
-            time.sleep(SPACING)
+            wait_for_room()
+            running.add(story)
             story.set_up()
         story.tell()
         story.expect_others_unharmed()
@@ -89,6 +104,8 @@ def tell(world, name, turn, prefix="story"):
         if name in NAMED and any(words in str(error) for words in OVERLOAD):
             overloaded.append(name)
         return False
+    finally:
+        running.discard(story)
     print(f"ok {name} ({plot}): {story.note}", flush=True)
     return True
 
@@ -98,7 +115,7 @@ def parse():
     parser.add_argument("stories", nargs="*", help=f"seeds, series such as s7 or s1-10, or some of: {', '.join(NAMED)}")
     parser.add_argument("--new", type=int, default=0, metavar="COUNT", help="tell so many stories with new seeds")
     parser.add_argument("--series", type=int, default=0, metavar="COUNT", help="send so many series with new seeds")
-    parser.add_argument("--width", type=int, default=20, help="stories at a time (default: 20)")
+    parser.add_argument("--width", type=int, default=24, help="most stories at a time (default: 24)")
     options = parser.parse_args()
     for name in options.stories:
         if not find(name):

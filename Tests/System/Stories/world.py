@@ -138,6 +138,9 @@ class World:
         self.outages.append(outage)
         self.processes["controller"].terminate()
         self.processes["controller"].wait()
+        # A controller that had a request under way keeps its lease, which would stall all stories for a minute.
+        lease = make("Lease", "interlock-controller", "interlock-system")
+        self.admin.patch(lease, {"spec": {"leaseDurationSeconds": 5}})
         self.prune_ledger()
         self.start_controller()
         outage[1] = time.time()
