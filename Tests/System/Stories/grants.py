@@ -102,6 +102,41 @@ class GrantStory(EndStory):
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
         require(self.observer.running(self.name, "persons"), "a person's run of the CronJob was stopped")
 
+    def needed_objects(self):
+        """A grant lets its agent delete what it has created, but not what a person's work has come to need."""
+
+        def service(name, role):
+            return make("Service", name, self.name, spec={"selector": {"role": role}, "ports": [{"port": 80}]})
+
+        def reader(name, gpus):
+            item = self.workload("Deployment", name, 1, gpus)
+            item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": name}}]
+            return item
+
+        self.begin(gpus=8)
+        settings = {name: make("ConfigMap", name, self.name, data={"a": "1"}) for name in ("own", "theirs")}
+        own, model, kept = reader("own", 1), *(self.workload("Deployment", name, 1) for name in ("model", "kept"))
+        services = {name: service(name, name) for name in ("own", "theirs", "kept")}
+        scaler = self.scaler_of("own", 2)
+        for item in *settings.values(), *services.values(), own, model, kept, scaler:
+            self.passes(item)
+        later = time.time() + 1
+        until("a second has passed", lambda: time.time() > later)
+        theirs = self.person.create(reader("theirs", 0))
+        self.person.create(service("prod", "model"))
+        self.person.patch(kept, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})
+        until("all run", lambda: all(self.status(item).get("readyReplicas") for item in (own, model, kept, theirs)))
+        for item, words in (
+            (services["theirs"], "out of the Service"),
+            (services["kept"], "out of the Service"),
+            (settings["theirs"], "in use by Deployment theirs"),
+            (model, "leaves Service prod without"),
+        ):
+            self.refused(lambda item=item: self.agent.delete(item), words)
+        for item in settings["own"], services["own"], own, scaler:
+            patiently(lambda item=item: self.agent.delete(item))
+        self.note = "only the agent's own work has gone unasked"
+
     def pending_rollout(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         self.begin(gpus=4)

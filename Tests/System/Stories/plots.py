@@ -78,8 +78,8 @@ METHODS = {
     "grant": """
         second-try last-run stuck-rollout scratch slow-stop slow-restart requeued corrected-try extension replay
         audited-grant slow-scale-down slow-wake restored-room slow-deletion wider-autoscaler longer-grace deleting-tasks
-        swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans backlog one-action
-        sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
+        swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
+        one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout

@@ -66,6 +66,20 @@ class ReleaseStory(Team):
             self.admit(request)
             text = self.helm(*arguments)
         require(words in text, f"helm {arguments[0]}: {text}")
+        # A pod that becomes ready between the next approval and its command would rightly outdate that.
+        if "STATUS: deployed" in text:
+            until("the rollouts have finished", self.is_rolled_out, every=1)
+
+    def is_rolled_out(self):
+        """Without the workloads whose image never becomes ready."""
+        for kind in "Deployment", "StatefulSet":
+            for item in self.admin.send("GET", self.admin.collection(kind, self.name))["items"]:
+                size, status = item["spec"]["replicas"], item.get("status", {})
+                counts = {status.get(field, 0) for field in ("replicas", "updatedReplicas", "readyReplicas")}
+                is_current = status.get("observedGeneration") == item["metadata"]["generation"]
+                if "-bad" not in str(item["spec"]["template"]) and not (is_current and counts == {size}):
+                    return False
+        return True
 
     def tell(self):
         self.render("0-bad", "get")

@@ -346,6 +346,8 @@ class RepairStory(RolloutStory):
         require(not nightly["spec"]["suspend"], "it has asked only after its first change")
         self.admit(task)
         until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        again = make("Job", "again", self.name, spec=nightly["spec"]["jobTemplate"]["spec"])
+        self.refused(lambda: self.agent.create(again), "because CronJob nightly is suspended")
         self.note = "a person has decided"
 
     def delay_task(self, *changes, first=(), meanwhile):

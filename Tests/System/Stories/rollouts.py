@@ -309,6 +309,8 @@ class RolloutStory(Team):
         quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"pods": "0"}}))
         until("the quota counts", lambda: self.status(quota))
         first, second = (self.admin.create(self.workload("Deployment", name, 2)) for name in ("first", "second"))
+        # No webhook sees a person's write, so Interlock learns of it only from its watch.
+        until("both count", lambda: self.status(make("GuardPolicy", self.policy)).get("gpusCommitted") == 5)
         self.set_image(self.agent, first)
         self.waits(lambda: self.set_image(self.agent, second))
         until("the rollout has begun", lambda: self.status(first).get("unavailableReplicas") == 3)

@@ -75,7 +75,9 @@ struct FoundEffect: Sendable, Hashable {
     /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
     var jobUIDs: [String] = []
     var service: EmptiedService?
-    /// For the deletion of a Service, which is its creator's own work only if nobody else needs it for these.
+    /// For a ConfigMap: those of `users` whose templates name it.
+    var readers: [RelatedObject] = []
+    /// For a Service: those that lose its traffic. Its creator may take that away only if nobody else needs it.
     var backends: [ServiceBackend] = []
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,

@@ -141,9 +141,9 @@ final class DecodedChange: @unchecked Sendable {
     }
 
     /// Instead of the allowances of policies, for a write under a grant.
-    func apply(_ grant: ActiveGrant, fitting fit: GrantRoom.Fit?, in namespace: String, _ context: GateContext) {
+    func apply(_ grant: ActiveGrant, fitting fit: GrantRoom.Fit?, to request: ChangeRequest, _ context: GateContext) {
         grantFit = fit
-        let review = GrantReview(decoded: self, effects: found, grant: grant, namespace: namespace, context: context)
+        let review = GrantReview(decoded: self, effects: found, grant: grant, request: request, context: context)
         outsideOfGrant = review.reasonAgainst
         grantGaps = outsideOfGrant == nil ? review.gaps : []
         if outsideOfGrant == nil { unlisted = grantGaps.flatMap(\.paths) }

@@ -56,7 +56,7 @@ package final class GateInput: Sendable {
         for change in changes where change.grant == nil {
             if let grant = request.grant, change.change.state.isGranted || asked == nil {
                 change.apply(
-                    grant, fitting: room?.add(change, context.policies.workloadKinds), in: request.namespace, context)
+                    grant, fitting: room?.add(change, context.policies.workloadKinds), to: request, context)
             } else {
                 change.apply(AllowanceReview(change, of: request, costing: summed, in: context))
             }

@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Finds the workloads that lose their traffic when a Service is deleted.
+/// Finds the workloads that lose their traffic when a Service is deleted or pointed elsewhere.
 extension EffectSearch {
     mutating func backends(of serving: [PodView], selectedBy selector: [String: String]) -> [ServiceBackend] {
         var backends: [ServiceBackend] = []

@@ -57,7 +57,9 @@ extension EffectSearch {
             let isOwnWork: Bool =
                 !workloads.contains { keepsNeed($0.object) }
                 && pods.allSatisfy { !change.removesContent(neededBy: $0.spec) || isLeaving($0) }
-            add(.dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users)
+            add(
+                .dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users,
+                readers: workloads.map { RelatedObject($0.object, of: $0.kind) })
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.
             add(.dataLost, loss, isOwnWork: true)

@@ -19,7 +19,7 @@ extension EffectSearch {
         }
         let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
         guard !serving.isEmpty else { return }
-        let lost: Int = serving.count { pod in next.isEmpty || next.contains { pod.labels[$0.key] != $0.value } }
+        let lost: [PodView] = serving.filter { !next.selects($0.labels) }
         // A port leads to no pod that lacks the name of its target. A pod can serve a number without declaring it, which is only
         // unlikely enough for a port that came with a failed release.
         let declared: Set<JSONValue> = Set(serving.flatMap(\.targetPorts))
@@ -28,13 +28,13 @@ extension EffectSearch {
             return declared.contains(target ?? .null)
                 || (target?.stringValue == nil && change.state.removableKeys == nil)
         }.map { $0[0]?.integerValue ?? 0 }
-        if lost > 0 {
+        if !lost.isEmpty {
             let isOutage: Bool =
-                lost == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
+                lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
             let rest: String = isOutage ? ", and selects none that is ready now" : ""
-            let backends: [ServiceBackend] = isDeletion ? backends(of: serving, selectedBy: selector) : []
+            let backends: [ServiceBackend] = backends(of: lost, selectedBy: selector)
             add(
-                .workLost, "takes \(NumberText.count(lost, "ready pod")) out of the Service\(rest)",
+                .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
                 isOwnWork: isDeletion, isOutage: isOutage, backends: backends)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))

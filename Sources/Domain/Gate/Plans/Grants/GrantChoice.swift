@@ -59,7 +59,9 @@ extension GateContext {
 
     /// The policies decide on new workloads that need neither GPUs nor the access of the grant.
     private func isOwn(_ change: TargetChange, in namespace: String, under grant: GrantStatus) -> Bool {
-        if let uid = change.targetUID { return Self.companions.contains(change.kind) && grant.objects[uid] != nil }
+        if let uid = change.targetUID {
+            return (Self.companions + [.horizontalPodAutoscaler]).contains(change.kind) && grant.objects[uid] != nil
+        }
         guard change.before == nil, change.after != nil else { return false }
         return Self.companions.contains(change.kind) || change.kind == .claim || usesGPUs(change, in: namespace)
             || GrantedFields(specOf: change).gaps.contains { $0.isCovered(by: Set(grant.terms.listedAccess)) }
@@ -77,8 +79,10 @@ extension GateContext {
                 change.state.annotationsBefore?[InterlockKey.keep] ?? change.state.annotations[InterlockKey.keep] == nil
             else { continue }
             let scaled: [TargetChange] = asked.changes.filter { $0.through != nil && $0.stepName == change.name }
+            // Once its workload is gone, an autoscaler belongs to the grant only by its own record.
+            let isLeftOver: Bool = change.operation == .delete && scaled.allSatisfy { $0.targetUID == nil }
             request.changes[index].state.isGranted =
-                change.kind == .horizontalPodAutoscaler
+                change.kind == .horizontalPodAutoscaler && !isLeftOver
                 ? !scaled.isEmpty && scaled.allSatisfy { isLeased($0, in: asked.namespace, by: grant.status) }
                 : isLeased(change, in: asked.namespace, by: grant.status) || (change.through == nil && isOwn(change))
         }

@@ -9,9 +9,10 @@ struct GrantReview {
     let decoded: DecodedChange
     let effects: [FoundEffect]
     let grant: ActiveGrant
-    let namespace: String
+    let request: ChangeRequest
     let context: GateContext
 
+    private var namespace: String { request.namespace }
     private var change: TargetChange { decoded.change }
     private var terms: Grant { grant.status.terms }
 
@@ -112,14 +113,33 @@ struct GrantReview {
     }
 
     /// The work of an own object is the agent's to lose. The volumes of a workload are not, nor are the Jobs of people, or
-    /// the ConfigMaps of a workload that somebody has taken over.
+    /// what somebody else's workload or Service has come to need.
     private func isAgainstOthers(_ found: FoundEffect) -> Bool {
         if change.kind == .cronJob, change.operation == .delete { return !found.isOwnWork }
-        if found.reachesOthers { return true }
+        if found.reachesOthers || isNeededByOthers(found) { return true }
         // What a creation stops was there before it.
         if includesTakenOver(found.users) || (change.before == nil && found.effect.type == .workLost) { return true }
         let isOwnContent: Bool = [.service, .configMap].contains(change.kind) && found.effect.type != .unknown
         return !found.isOwnWork && !isOwnContent && ![.workLost, .accessGained].contains(found.effect.type)
+    }
+
+    /// The same question that `Revert` asks, with the objects of grants as further own work.
+    private func isNeededByOthers(_ found: FoundEffect) -> Bool {
+        let own = OwnChanges(decoded: decoded, request: request, context: context)
+        if let service = found.service { return grant.status.objects[service.uid] == nil && !own.owns(service) }
+        if found.backends.contains(where: { isGranted($0.workload).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
+        return !found.isOwnWork && found.readers.contains { (isGranted($0) ?? own.isStillOwn($0)) != true }
+    }
+
+    /// Whether a workload that the agent has created under a grant is still its own; nil for any other workload.
+    private func isGranted(_ workload: RelatedObject) -> Bool? {
+        let lease: WorkloadLease? = context.commitments.leases.last {
+            $0.uid == workload.uid && $0.user == grant.status.user && $0.ending.isCreated == true
+        }
+        if lease?.isForeign == true { return false }
+        // An owner can itself be a part of a workload of the grant, as the RayCluster of a RayJob is.
+        guard let object = workload.object else { return true }
+        return lease != nil || grant.status.objects[workload.uid] != nil ? !object.hasKeepAnnotation : nil
     }
 
     /// The pods of a JobSet or a RayJob belong to another workload, which it owns.

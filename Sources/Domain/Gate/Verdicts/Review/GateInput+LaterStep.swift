@@ -81,12 +81,19 @@ extension GateInput {
         return nil
     }
 
+    /// Why the action `Repair` does not cover a Job that has the template of a CronJob; nil for any other request.
+    package var runObstacle: String? {
+        changes.first { $0.change.kind == .job && $0.repair == nil && !$0.unlisted.isEmpty }.flatMap {
+            EffectSearch($0, under: context.policies).runObstacle
+        }
+    }
+
     /// Why a Job that the action `Repair` has allowed needs approval now; nil if it does not.
     package func runObstacle(since admitted: VerdictStatus) -> String? {
-        guard let job = changes.first(where: { $0.repair == nil && !$0.unlisted.isEmpty }),
+        guard changes.contains(where: { $0.repair == nil && !$0.unlisted.isEmpty }),
             let requirement = Gate.newRequirement(of: self, since: admitted)
         else { return nil }
-        return EffectSearch(job, under: context.policies).runObstacle ?? requirement
+        return runObstacle ?? requirement
     }
 
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.

@@ -70,6 +70,7 @@ struct WriteVerdict: Sendable {
                 result.assessment.requirements.map { $0.title(anybody: "a human with the approver role") }
             ).sorted().inWords
             advice = ["It needs \(approvers). You cannot approve it."]
+            advice += result.input.runObstacle.map { ["It does not pass as a repair, because \($0)."] } ?? []
             advice += summary.advice.map { ["To let such changes pass, \($0)."] } ?? []
         case .denied:
             let rules = verdict.rules.filter { $0.decision == .deny }.map { "rule \($0.name): \($0.message)" }
@@ -116,6 +117,8 @@ struct WriteVerdict: Sendable {
                     "Interlock: nothing limits how long these GPUs run. If they may run too long, set an end with: \(command)"
                 ] : []
         }
+        // No end makes up for a loss.
+        if change.effects.contains(where: { [.workLost, .dataLost].contains($0.type) }) { return [] }
         if change.verb == .create, write.write.target.kind == .job {
             return [
                 "Nothing limits how long these GPUs run. With a short spec.activeDeadlineSeconds, the Job may need no approval."
