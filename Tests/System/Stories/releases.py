@@ -59,6 +59,7 @@ class ReleaseStory(Team):
         if not self.is_audit:
             task = re.search(r"interlock wait (helm-\S+)", text)
             require(task, f"helm {arguments[0]} made no request: {text}")
+            require("could not be planned within" not in text, f"helm {arguments[0]} has an incomplete request: {text}")
             request = self.admin.get(make("AgentTask", task[1], self.name))
             # A restart forgets that an earlier approval includes the hook, so each request must have it.
             targets = [write["target"]["name"] for write in request["spec"]["writes"]]
@@ -1174,7 +1175,8 @@ class ChartStory(ReleaseStory):
         self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(server, scaler, self.web, self.hook)
         self.expect_warning("deletes the volumes that it adds with HorizontalPodAutoscaler db")
-        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "25s")
+        # The autoscaler acts every 15 seconds. In the middle of the rollback, it would restore the replicas.
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "19s")
 
     def autoscaled_volumes(self):
         """The rollback deletes a new autoscaler, and resets the replicas."""

@@ -194,11 +194,11 @@ extension WriteJudge {
         } else if verdict.outcome == .approvalNeeded, try await passesWithEarlierApproval(whole, sentWith: record) {
             return nil
         } else if verdict.outcome == .approvalNeeded, !record.review.isDryRun {
-            let extended: AgentWrite? = try await withRollback(whole, as: part, by: planner, sentWith: record)
-            if extended == nil {
-                verdict.advice.append(
-                    "The request omits what only its rollback does, because a policy or a limit does not allow that."
-                )
+            var extended: AgentWrite = whole
+            do {
+                extended = try await withRollback(whole, as: part, by: planner, sentWith: record)
+            } catch let gap as HelmGap {
+                verdict.advice.append("The request omits what only its rollback does, because \(gap.message).")
             }
             if let staleness {
                 verdict.advice.append(staleness)
@@ -208,7 +208,7 @@ extension WriteJudge {
                 )
             }
             let command: String? = record.helmRecovery(restoring: planner.restoredRevision)
-            verdict = try await askForApproval(of: extended ?? whole, verdict, existing: earlier, command: command)
+            verdict = try await askForApproval(of: extended, verdict, existing: earlier, command: command)
         }
         guard part == nil else { return verdict }
         if verdict.outcome == .denied, whole.request.changesPodsAndAutoscaler {
@@ -231,23 +231,22 @@ extension WriteJudge {
 
     /// The request with the writes that only its rollback makes, which the approval can cover only if it shows them.
     ///
-    /// They may never happen, so they neither cause a request, nor get it denied. Nil if they would.
+    /// They may never happen, so they neither cause a request, nor get it denied. Throws a `HelmGap` if they would, or
+    /// if they cannot be planned.
     private func withRollback(
         _ whole: AgentWrite, as part: HelmPart?, by planner: HelmPlanner, sentWith record: AgentWrite
-    ) async throws -> AgentWrite? {
-        let rollback: [ObjectWrite]
-        do {
-            rollback = try await planning(record) {
-                try await planner.rollback(after: whole.parts) { part?.coversRollback(of: $0) ?? true }
-            }
-        } catch is HelmGap {
-            return nil
+    ) async throws -> AgentWrite {
+        let rollback: [ObjectWrite] = try await planning(record) {
+            try await planner.rollback(after: whole.parts) { part?.coversRollback(of: $0) ?? true }
         }
+        let disallowed: HelmGap = HelmGap("a policy or a limit does not allow that")
         guard !rollback.isEmpty else { return whole }
-        guard whole.parts.count + rollback.count <= RequestedWrite.maximumInTask else { return nil }
+        guard whole.parts.count + rollback.count <= RequestedWrite.maximumInTask else { throw disallowed }
         let extended: AgentWrite = try await request(
             for: whole.parts, rollback: rollback, titled: whole.task.spec.objective, sentWith: record)
-        return preview(extended).outcome == .approvalNeeded ? extended : nil
+        let verdict: WriteVerdict = preview(extended)
+        if verdict.outcome == .approvalNeeded { return extended }
+        throw verdict.outcome == .undecided ? HelmGap(verdict.reason) : disallowed
     }
 
     /// Whether the approval of an earlier command includes some of the writes, and the others need no new one.
