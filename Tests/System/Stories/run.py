@@ -48,7 +48,7 @@ OVERLOAD = ("it could not be planned within", "has not answered the controller's
 MOST_SECOND_TRIES = 3
 overloaded = []
 # Beyond so many stories at a time, another one starts only while at most so many threads per core wait for their turn.
-LEAST_WIDTH, MOST_LOAD = 10, 2.5
+LEAST_WIDTH, MOST_LOAD = 8, 1.75
 running = set()
 
 
