@@ -49,6 +49,7 @@ class RollbackStory(GrantStory):
         patiently(lambda: self.agent.delete(job))
         until("it is rolled back", lambda: self.status(self.task)["phase"] == "RolledBack", seconds=180, every=1)
         self.refused(lambda: self.agent.create(self.named("Job", "last")), "would have 5 GPUs")
+        until("the deleted Job's pods are gone", lambda: self.pods() <= 4)
         self.expect_steady(time.time() + 10, lambda: self.pods() == 4, "the earlier pods do not run")
         self.revoke(size=4)
 
