@@ -41,6 +41,23 @@ struct LaggingWatchTests {
     }
 
     @Test(
+        "a rollout takes its room before any watch shows it",
+        arguments: [(ready: 0, unavailable: 0), (ready: 2, unavailable: 0), (ready: 2, unavailable: 2)])
+    func unseenRollout(ready: Int, unavailable: Int) {
+        var (chat, single) = (Self.rollout(of: "chat", replicas: 2), Self.rollout(of: "single", replicas: 1))
+        chat.state.status?["readyReplicas"] = ready.json
+        // With two unavailable pods it is an outage, which a person can approve.
+        chat.after?["strategy"] = ["rollingUpdate": ["maxSurge": 1, "maxUnavailable": unavailable.json]]
+        var world = World { $0.bounds?.maxGPUs = 4 }
+        world.set(WorkloadID(World.deployment, "chat"), chat.before)
+        world.set(WorkloadID(World.deployment, "single"), single.before)
+        #expect(world.request(single) == .allow)
+        let first = WorkloadWorld.request([chat], task: "first")
+        single.state.otherStops = first.addingUpStops(under: world.context.policies).stops
+        #expect(world.request(single) == .requireApproval)
+    }
+
+    @Test(
         "two rollouts that fit exactly pass",
         arguments: [(1, 2, 2), (2, 2, 0), (2, 3, 1)], [true, false])
     func exactRoom(first: (generation: Int, pods: Int, updated: Int), isSecondSeen: Bool) {

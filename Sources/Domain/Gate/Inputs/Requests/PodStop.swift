@@ -29,6 +29,14 @@ package struct PodStop: Sendable, Hashable {
         PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isOnlyForBudgets: true)
     }
 
+    /// Only the pods that the change can start, which never make another change look harmless. Nil if there are none.
+    var onlyForLimits: PodStop? {
+        guard rollout != nil || restored > 0 else { return nil }
+        return PodStop(
+            kind: kind, name: name, uid: uid, remaining: .max, generation: generation, rollout: rollout,
+            restored: restored)
+    }
+
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 
     /// Whether a later change gives the workload its replicas back.

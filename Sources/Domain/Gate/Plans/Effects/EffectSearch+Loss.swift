@@ -212,8 +212,9 @@ extension ChangeRequest {
     /// The request with each change knowing which pods the ones before it stop, so that their losses add up.
     ///
     /// - Parameter recent: of other requests.
-    /// - Returns: also the stops of its own changes, for other requests. A change that loses work has none, because it waits for
-    ///   a person, and must not make another request look harmless. The requester's own work can go unasked, so budgets count it.
+    /// - Returns: also the stops of its own changes, for other requests. Those of a change that loses work count only
+    ///   toward limits, because it waits for a person, and must not make another request look harmless.
+    ///   The requester's own work can go unasked, so budgets count it.
     package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
         request: ChangeRequest, stops: [PodStop]
     ) {
@@ -228,8 +229,9 @@ extension ChangeRequest {
             let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
             earlier += own
             let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
-            if losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
-                stops += losses.isEmpty ? own : own.map(\.onlyForBudgets)
+            stops += losses.isEmpty ? own : own.compactMap(\.onlyForLimits)
+            if !losses.isEmpty, losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
+                stops += own.map(\.onlyForBudgets)
             }
         }
         return (request, stops)

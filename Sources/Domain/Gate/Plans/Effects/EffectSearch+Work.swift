@@ -153,6 +153,12 @@ extension EffectSearch {
             return
         }
         searchLargerPods(among: live.pods)
+        // A rollout takes its room also if it has no ready pod to stop.
+        if change.through == nil, let rollout = change.widenedRollout {
+            stop = PodStop(
+                kind: change.kind.name, name: change.target, remaining: .max, generation: change.state.generation,
+                rollout: rollout)
+        }
         guard live.ready > 0 else { return searchLateScaleDown(of: live) }
         let earlier: Int = found.count
         let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
