@@ -3,7 +3,7 @@ import InterlockAPI
 
 extension GateInput {
     /// Whether the GPUs of other workloads can decide its verdict.
-    package var needsMoreGPUs: Bool { workloads.changed.contains { $0.raises || $0.surgeGPUs > 0 } }
+    package var takesMoreGPUs: Bool { workloads.changed.contains { $0.raises || $0.surgeGPUs > 0 } }
 
     /// The first GPU limit that the extra pods of rollouts exceed, including the unfinished ones of other workloads. They are
     /// usually gone within minutes, so that requires approval and is no denial.

@@ -9,10 +9,16 @@ extension WriteJudge {
     private static let watchPatience: Duration = .seconds(1)
     private static let watchPeriod: Duration = .milliseconds(100)
 
+    /// Throws an outdated read, which gets the write judged again, if the verdict may have counted work that has ended.
+    func confirmTotals(behind verdict: WriteVerdict, in namespace: String) async throws {
+        guard verdict.exceedsTotal, try await releaseEndedWork(in: namespace) else { return }
+        throw ControllerError.outdatedRead("the workloads of namespace \(namespace)")
+    }
+
     /// Brings the ledger's workloads of a namespace up to date.
     ///
     /// - Returns: whether any of them has ended or needs less.
-    func releaseEndedWork(in namespace: String) async throws -> Bool {
+    private func releaseEndedWork(in namespace: String) async throws -> Bool {
         func counted() -> [CountedWorkload] {
             context.cluster.countedWorkloads.filter { $0.endedAt == nil && $0.namespace == namespace }
         }

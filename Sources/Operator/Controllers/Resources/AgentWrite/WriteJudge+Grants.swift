@@ -89,6 +89,7 @@ extension WriteJudge {
             }
             verdict = try await admit(request, of: write).verdict
         }
+        try await confirmTotals(behind: verdict, in: write.namespace)
         guard verdict.outcome != .approvalNeeded else {
             return .joining(grant: name, "The approvers of your grant \(name) have not met this rule in advance.")
         }

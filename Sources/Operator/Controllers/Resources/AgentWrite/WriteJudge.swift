@@ -227,9 +227,7 @@ struct WriteJudge: Sendable {
             return included
         }
         if verdict.outcome == .approvalNeeded || verdict.outcome == .denied, let input {
-            if input.needsMoreGPUs, try await releaseEndedWork(in: write.namespace) {
-                throw ControllerError.outdatedRead("the workloads of namespace \(write.namespace)")
-            }
+            try await confirmTotals(behind: verdict, in: write.namespace)
             verdict.advice += alternatives(to: input, outcome: verdict.outcome) + [gap].compactMap(\.self)
         }
         guard verdict.outcome == .approvalNeeded, !write.review.isDryRun else { return verdict }

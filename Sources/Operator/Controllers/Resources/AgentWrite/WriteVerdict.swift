@@ -39,6 +39,8 @@ struct WriteVerdict: Sendable {
     var grant: String?
     /// Whether it is denied because the grant's other workloads leave no room.
     var exceedsGrant: Bool = false
+    /// Whether the GPUs or the cost of other workloads can be why it does not pass.
+    var exceedsTotal: Bool = false
     var isAllowedAsRevert: Bool = false
     /// What the ledger holds for the write until its outcome is known.
     var hold: WorkloadList.Hold = WorkloadList.Hold()
@@ -78,6 +80,9 @@ struct WriteVerdict: Sendable {
         }
         isAllowedAsRevert = result.input.isAllowedAsRevert
         exceedsGrant = verdict.rules.contains { $0.code == Finding.grantCeilingCode }
+        exceedsTotal =
+            outcome != .allowed && result.input.takesMoreGPUs
+            && verdict.rules.contains { Finding.totalCodes.contains($0.code ?? "") }
         advice += Self.advice(onEndOf: plan, summary, result.input, of: write, passes: outcome == .allowed)
         self.summary = summary
         self.request = request
