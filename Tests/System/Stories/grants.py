@@ -120,8 +120,7 @@ class GrantStory(EndStory):
         scaler = self.scaler_of("own", 2)
         for item in *settings.values(), *services.values(), own, model, kept, scaler:
             self.passes(item)
-        later = time.time() + 1
-        until("a second has passed", lambda: time.time() > later)
+        self.pass_second()
         theirs = self.person.create(reader("theirs", 0))
         self.person.create(service("prod", "model"))
         self.person.patch(kept, {"metadata": {"annotations": {"interlock.dev/keep": "true"}}})

@@ -477,11 +477,6 @@ class RepairStory(RolloutStory):
             patiently(functools.partial(self.agent.delete, item))
         self.note = "only the agent's own work has gone unasked"
 
-    def pass_second(self):
-        """Managed fields and the ledger have whole seconds, so a write counts as later only in the next one."""
-        end = int(time.time()) + 1
-        until("a second has passed", lambda: time.time() > end)
-
     def created_overlap(self):
         """Two runs overlap whether `Repair` or `Create` covers the second."""
         nightly = self.workload("CronJob", "nightly", 1, 0)

@@ -96,6 +96,11 @@ class Team:
     def interlock(self, *arguments, user="alice", check=True):
         return self.world.interlock(*arguments, "-n", self.name, user=user, check=check)
 
+    def pass_second(self):
+        """Managed fields and the ledger have whole seconds, so a write counts as later only in the next one."""
+        end = int(time.time()) + 1
+        until("a second has passed", lambda: time.time() > end)
+
     def scaler_of(self, name, most, least=1):
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
         spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": most}

@@ -48,7 +48,7 @@ package struct Neighbors: Sendable, Hashable {
 
     /// Empty unless all objects of the kind were read.
     func objects(of kind: TargetKind) -> [JSONValue] {
-        guard case .found(let objects)? = answers[Query(kind: kind.inVersion1)] else { return [] }
+        guard case .found(let objects)? = answers[.all(kind)] else { return [] }
         return objects
     }
 

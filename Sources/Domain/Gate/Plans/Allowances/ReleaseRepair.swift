@@ -8,7 +8,7 @@ import JSON
 package struct ReleaseRepair {
     /// The lists in which the workloads of the release can be.
     package static var queries: [(kind: TargetKind, query: Neighbors.Query)] {
-        workloadKinds.map { ($0, Neighbors.Query(kind: $0.inVersion1)) }
+        workloadKinds.map { ($0, Neighbors.Query.all($0)) }
     }
 
     private static let workloadKinds: [TargetKind] = Neighbors.podOwners + [.cronJob]

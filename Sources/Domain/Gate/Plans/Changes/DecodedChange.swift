@@ -47,6 +47,8 @@ final class DecodedChange: @unchecked Sendable {
     private(set) var allowances: AllowanceReview = AllowanceReview()
     private(set) var found: [FoundEffect] = []
     private(set) var repair: Repair?
+    /// See `EffectSearch.runObstacle`.
+    private(set) var runObstacle: String?
     /// See `accompaniesRepair(with:)`.
     private(set) var accompaniesRepair: Bool = false
     /// What it would destroy, interrupt or open, besides its cost.
@@ -115,7 +117,7 @@ final class DecodedChange: @unchecked Sendable {
         actions = AllowedAction.all(in: self, taints: pool?.admitted?.taints ?? [], under: context.policies)
         let search = EffectSearch(self, under: context.policies)
         if search.isCleanup, change.direct?.otherFields.isEmpty ?? true { actions.append((.cleanup, [])) }
-        (found, assumption, repair) = (search.found, search.assumption, search.repair)
+        (found, assumption, repair, runObstacle) = (search.found, search.assumption, search.repair, search.runObstacle)
         accompaniesRepair = accompaniesRepair(with: found)
         // Under `spec.allow`, nothing passes that no action names.
         if change.operation != .delete, context.policies.needsAction(for: change, of: request) {

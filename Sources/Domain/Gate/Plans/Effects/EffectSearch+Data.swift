@@ -71,7 +71,7 @@ extension EffectSearch {
         // Without a cluster, a verdict names what it assumes, and pods and CronJobs say that well enough.
         let kinds: [TargetKind] = [.cronJob] + (answer(to: .cronJobs) == nil ? [] : [.deployment, .statefulSet])
         return kinds.flatMap { kind in
-            (answer(to: Neighbors.Query(kind: kind.inVersion1)) ?? []).filter {
+            (answer(to: .all(kind)) ?? []).filter {
                 $0[path: "metadata", "deletionTimestamp"] == nil && Self.mentions(change.target, in: $0["spec"])
             }.map { (kind, $0) }
         }
@@ -87,7 +87,7 @@ extension EffectSearch {
     private mutating func isLeaving(_ pod: PodView) -> Bool {
         guard let (kindName, name) = pod.workload else { return pod.isBeingDeleted }
         guard let kind = Neighbors.podOwners.first(where: { $0.name == kindName }),
-            let listed = answer(to: Neighbors.Query(kind: kind.inVersion1))
+            let listed = answer(to: .all(kind))
         else { return false }
         guard let workload = listed.first(where: { Self.name(of: $0) == name }) else {
             guard kind == .deployment else { return true }
@@ -157,7 +157,7 @@ extension TargetChange {
         var change: TargetChange = self
         for other in others where other.through == nil && !other.isOrphaning {
             guard other.kind == .cronJob || Neighbors.podOwners.contains(other.kind) else { continue }
-            let query = Neighbors.Query(kind: other.kind.inVersion1)
+            let query = Neighbors.Query.all(other.kind)
             guard case .found(var listed)? = change.state.neighbors.answers[query],
                 let index = listed.firstIndex(where: { EffectSearch.name(of: $0) == other.target })
             else { continue }

@@ -115,7 +115,7 @@ extension EffectSearch {
         var reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
         // Kubernetes reports no size for a DaemonSet, which replaces a deleted pod only when that is gone.
         if loss.kind == .daemonSet, loss.cause == .deletion, let owner = selected.first(where: isOfTarget)?.workload {
-            let set: JSONValue? = answer(to: Neighbors.Query(kind: loss.kind.inVersion1))?.first {
+            let set: JSONValue? = answer(to: .all(loss.kind))?.first {
                 Self.name(of: $0) == owner.name
             }
             let nodes: Int = set?[path: "status", "desiredNumberScheduled"].podCount ?? 0
@@ -153,7 +153,7 @@ extension EffectSearch {
                 $0.workload?.kind == kind.name && $0.workload ?? ("", "") != own?.workload ?? ("", "")
             }
             let groups: [String?: [PodView]] = Dictionary(grouping: others, by: \.workload?.name)
-            for workload in groups.isEmpty ? [] : answer(to: Neighbors.Query(kind: kind.inVersion1)) ?? [] {
+            for workload in groups.isEmpty ? [] : answer(to: .all(kind)) ?? [] {
                 guard let group = groups[Self.name(of: workload)] else { continue }
                 let replicas: Int =
                     (workload[path: "spec", "replicas"] ?? workload[path: "status", "desiredNumberScheduled"]).podCount

@@ -16,7 +16,7 @@ extension EffectSearch {
     /// A new value in a ConfigMap or a Secret gets the verdict of the restarts that it causes.
     mutating func searchReloads() {
         guard change.mayCauseReloads else { return }
-        for kind in Self.reloadedKinds { _ = answer(to: Neighbors.Query(kind: kind.inVersion1)) }
+        for kind in Self.reloadedKinds { _ = answer(to: .all(kind)) }
         for restart in change.reloads {
             let cause: String = "lets a reloader restart \(restart.kind.name) \(Self.list([restart.target]))"
             searchWorkload(in: restart, causedBy: cause)

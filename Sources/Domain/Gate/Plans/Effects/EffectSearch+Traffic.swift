@@ -85,7 +85,7 @@ extension EffectSearch {
                 continue
             }
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
-                answer(to: Neighbors.Query(kind: $0.inVersion1)) ?? []
+                answer(to: .all($0)) ?? []
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
             let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
             guard !serving.isEmpty, serving.allSatisfy(isOfTarget) else { continue }

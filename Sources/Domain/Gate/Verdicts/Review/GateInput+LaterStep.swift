@@ -82,14 +82,10 @@ extension GateInput {
     }
 
     /// Why the action `Repair` does not cover a Job that has the template of a CronJob; nil for any other request.
-    package var runObstacle: String? {
-        changes.first { $0.change.kind == .job && $0.repair == nil && !$0.unlisted.isEmpty }.flatMap {
-            EffectSearch($0, under: context.policies).runObstacle
-        }
-    }
+    package var runObstacle: String? { changes.first { $0.runObstacle != nil && !$0.unlisted.isEmpty }?.runObstacle }
 
     /// Why a Job that the action `Repair` has allowed needs approval now; nil if it does not.
-    package func runObstacle(since admitted: VerdictStatus) -> String? {
+    package func newRequirement(ofRunSince admitted: VerdictStatus) -> String? {
         guard changes.contains(where: { $0.repair == nil && !$0.unlisted.isEmpty }),
             let requirement = Gate.newRequirement(of: self, since: admitted)
         else { return nil }

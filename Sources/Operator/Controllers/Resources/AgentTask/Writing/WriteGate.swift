@@ -143,7 +143,7 @@ struct WriteGate: Sendable {
         return judge(request, at: now) { snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
-            return (loss ?? (mayBeRepair ? input.runObstacle(since: verdict) : nil)).map(WriteResult.differs)
+            return (loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)).map(WriteResult.differs)
         }
     }
 
