@@ -127,12 +127,12 @@ rules:
 - apiGroups: [""]
   resources: [limitranges]
   verbs: [list]
-# To see whether the labels of a changed workload decide which traffic its pods get.
+# To see whether the labels of a changed workload decide which traffic its pods get, and who routes to a deleted Service.
 - apiGroups: [""]
   resources: [services]
   verbs: [list]
 - apiGroups: [networking.k8s.io]
-  resources: [networkpolicies]
+  resources: [ingresses, networkpolicies]
   verbs: [list]
 # To find out which providers are installed, and which features their kinds have.
 - apiGroups: [apiextensions.k8s.io]

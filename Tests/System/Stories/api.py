@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 VERSIONS = {
     "apps/v1": "Deployment StatefulSet DaemonSet",
     "batch/v1": "Job CronJob",
+    "networking.k8s.io/v1": "Ingress",
     "policy/v1": "PodDisruptionBudget",
     "autoscaling/v2": "HorizontalPodAutoscaler",
     "rbac.authorization.k8s.io/v1": "Role RoleBinding ClusterRole ClusterRoleBinding",
@@ -27,7 +28,12 @@ VERSIONS = {
     "karpenter.sh/v1": "NodePool NodeClaim",
     "karpenter.kwok.sh/v1alpha1": "KWOKNodeClass",
 }
-PLURALS = {"Endpoints": "endpoints", "GuardPolicy": "guardpolicies", "KWOKNodeClass": "kwoknodeclasses"}
+PLURALS = {
+    "Endpoints": "endpoints",
+    "GuardPolicy": "guardpolicies",
+    "Ingress": "ingresses",
+    "KWOKNodeClass": "kwoknodeclasses",
+}
 # What went wrong in the background. It fails the run.
 crashes = []
 

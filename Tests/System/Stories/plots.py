@@ -116,7 +116,7 @@ METHODS = {
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
-        adopted-job joined-service exposed-neighbor joined-task kept-backend
+        adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

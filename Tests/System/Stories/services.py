@@ -278,3 +278,35 @@ class ServiceStory(RepairStory):
         require("out of the Service" in message, message)
         require("chat" in run("kubectl", "get", "services", "-n", self.name, "-oname"), message)
         self.note = "the Service has stayed"
+
+    def route(self, name):
+        backend = {"service": {"name": "chat", "port": {"number": 80}}}
+        return make("Ingress", name, self.name, spec={"defaultBackend": backend})
+
+    def routed_service(self):
+        """An agent may delete its Service, but not after a person has routed traffic to it."""
+        self.person.create(self.route("earlier"))
+        self.own_server("web")
+        service = self.serve(role="web")
+        patiently(lambda: self.agent.create(service))
+        self.pass_second()
+        theirs = self.person.create(self.route("theirs"))
+        self.refused(lambda: self.agent.delete(service), "a backend of Ingress earlier and theirs")
+        self.person.delete(theirs)
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        patiently(lambda: self.agent.delete(service))
+        self.note = "only the person's later Ingress has held the Service"
+
+    def promoted_canary(self):
+        """An agent may delete its canary, but not after a person has deleted the other workload of its Service."""
+        self.person.create(self.serve(app="chat"))
+        stable = self.join(self.person, "Deployment", "stable")
+        first, second = (self.member("Deployment", name) for name in ("first", "second"))
+        for item in first, second:
+            self.write(functools.partial(self.agent.create, item))
+        until("both run", lambda: self.ready_pods("first") and self.ready_pods("second"))
+        patiently(lambda: self.agent.delete(first))
+        self.person.delete(stable)
+        until("they are gone", lambda: not any(self.observer.existing(self.name, role) for role in ("stable", "first")))
+        self.refused(lambda: self.agent.delete(second), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"

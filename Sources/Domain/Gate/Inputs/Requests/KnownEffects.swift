@@ -26,7 +26,7 @@ struct EmptiedService: Sendable, Hashable {
     let name: String
     let uid: String
     let spec: JSONValue?
-    /// Whether it also selects another workload, which has no ready pod.
+    /// Whether it also selects another workload, which has no ready pod, or may have selected one that is gone.
     let isShared: Bool
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
@@ -40,7 +40,7 @@ struct EmptiedService: Sendable, Hashable {
     var text: String { "leaves Service \(name) without a ready pod" }
 }
 
-/// A workload or an autoscaler beside the target. One that an operator or a CronJob has made stands for its owner.
+/// A workload, an autoscaler or an Ingress beside the target. One that an operator or a CronJob has made stands for its owner.
 struct RelatedObject: Sendable, Hashable {
     let id: WorkloadID
     let uid: String
@@ -55,11 +55,11 @@ struct RelatedObject: Sendable, Hashable {
     }
 }
 
-/// A workload with ready pods behind a Service.
-struct ServiceBackend: Sendable, Hashable {
-    let workload: RelatedObject
-    /// Whether the Service has selected one of them since its creation. Otherwise, somebody may have started them because it exists.
-    var wasSelected: Bool
+/// A workload with ready pods behind a Service, or an Ingress in front of it.
+struct ServicePeer: Sendable, Hashable {
+    let related: RelatedObject
+    /// Whether it has been connected since the Service was created. Otherwise, somebody may have added it because the Service exists.
+    var isOriginal: Bool
 }
 
 struct FoundEffect: Sendable, Hashable {
@@ -78,7 +78,7 @@ struct FoundEffect: Sendable, Hashable {
     /// For a ConfigMap: those of `users` whose templates name it.
     var readers: [RelatedObject] = []
     /// For a Service: those that lose its traffic. Its creator may take that away only if nobody else needs it.
-    var backends: [ServiceBackend] = []
+    var peers: [ServicePeer] = []
 
     /// Whether whoever has added replicas may cause it by taking them back. That assumes that the earlier replicas still work,
     /// but a StatefulSet removes its highest ordinals even if they are its only ready pods.

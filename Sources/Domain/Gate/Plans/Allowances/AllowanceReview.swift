@@ -38,8 +38,8 @@ struct AllowanceReview: Sendable {
     private(set) var revertsJobs: Bool = false
     /// The emptied Services that are the requester's own, or that return to their state before its change.
     private(set) var revertedServices: [EmptiedService] = []
-    /// Whether it may also take the traffic from all of `FoundEffect.backends`.
-    private(set) var revertsBackends: Bool = false
+    /// Whether it may also take the traffic from all of `FoundEffect.peers`.
+    private(set) var revertsPeers: Bool = false
     private var listed: Set<AllowedAction> = []
 
     /// Whether a grant covers the change instead.
@@ -78,7 +78,7 @@ struct AllowanceReview: Sendable {
             review(.revert, decoded.differences, reverting, bounds)
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
             revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
-            revertsBackends = own.mayDisconnect(decoded.found.flatMap(\.backends))
+            revertsPeers = own.mayDisconnect(decoded.found.flatMap(\.peers))
             revertedServices = decoded.found.compactMap(\.service).filter(own.mayEmpty)
             reviewAny(offers.listing(.any), bounds)
             return

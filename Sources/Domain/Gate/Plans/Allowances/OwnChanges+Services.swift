@@ -4,17 +4,17 @@ import KubeCore
 
 /// Finds out whether others have come to depend on a Service whose traffic a reversal would stop.
 extension OwnChanges {
-    /// Whether the workloads behind a deleted Service are the requester's own, or have served without it before.
+    /// Whether the peers of a deleted Service are the requester's own, or have done without it before.
     ///
     /// - Parameter plan: of the requester's task, whose changes can have replaced their pods.
-    func mayDisconnect(_ backends: [ServiceBackend], in plan: PlanStatus? = nil) -> Bool {
-        backends.allSatisfy { backend in
-            let workload: RelatedObject = backend.workload
-            if let isOwn = isStillOwn(workload) { return isOwn }
+    func mayDisconnect(_ peers: [ServicePeer], in plan: PlanStatus? = nil) -> Bool {
+        peers.allSatisfy { peer in
+            let related: RelatedObject = peer.related
+            if let isOwn = isStillOwn(related) { return isOwn }
             let isChanged: Bool =
-                plan?.changes.contains { WorkloadID($0.kind, $0.target) == workload.id } == true
-                || workload.object.map(change.isRolledBack) == true
-            return backend.wasSelected || (isChanged && workload.object?.hasKeepAnnotation != true)
+                plan?.changes.contains { WorkloadID($0.kind, $0.target) == related.id } == true
+                || related.object.map(change.isRolledBack) == true
+            return peer.isOriginal || (isChanged && related.object?.hasKeepAnnotation != true)
         }
     }
 

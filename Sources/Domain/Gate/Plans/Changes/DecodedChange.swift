@@ -135,7 +135,7 @@ final class DecodedChange: @unchecked Sendable {
             found.filter {
                 let isOwn: Bool = review.revertsCreation ? $0.isOwnWork : $0.isLossOfAdded(by: change)
                 if $0.isOwnWork, accompaniesRepair { return false }
-                if !$0.backends.isEmpty, !review.revertsBackends { return true }
+                if !$0.peers.isEmpty, !review.revertsPeers { return true }
                 if !$0.jobUIDs.isEmpty, review.revertsJobs { return false }
                 if let service = $0.service, review.revertedServices.contains(service) { return false }
                 return !(isOwn && review.lists(.revert)) && !(hasAccessOfRepair && $0.effect.type == .accessGained)

@@ -212,9 +212,9 @@ extension ChangeRequest {
     /// The request with each change knowing which pods the ones before it stop, so that their losses add up.
     ///
     /// - Parameter recent: of other requests.
-    /// - Returns: also the stops of its own changes, for other requests. Those of a change that loses work count only
-    ///   toward limits, because it waits for a person, and must not make another request look harmless.
-    ///   The requester's own work can go unasked, so budgets count it.
+    /// - Returns: also the stops of its own changes, for other requests. If a change loses work, only limits count them,
+    ///   because it waits for a person, and must not make another request look harmless. The requester's own work can go
+    ///   unasked, so budgets count it too.
     package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
         request: ChangeRequest, stops: [PodStop]
     ) {

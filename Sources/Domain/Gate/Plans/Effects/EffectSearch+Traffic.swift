@@ -31,11 +31,17 @@ extension EffectSearch {
         if !lost.isEmpty {
             let isOutage: Bool =
                 lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
-            let rest: String = isOutage ? ", and selects none that is ready now" : ""
-            let backends: [ServiceBackend] = backends(of: lost, selectedBy: selector)
+            let ingresses: [ServicePeer] = isDeletion ? ingresses() : []
+            let names: String = Self.list(ingresses.compactMap(\.related.object).map(Self.name))
+            let rest: String =
+                isOutage
+                ? ", and selects none that is ready now" : names.isEmpty ? "" : ", a backend of Ingress \(names)"
+            // Any other change that takes pods out needs a person anyway.
+            let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
+            let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + ingresses : []
             add(
                 .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
-                isOwnWork: isDeletion, isOutage: isOutage, backends: backends)
+                isOwnWork: isDeletion, isOutage: isOutage, peers: peers)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }
@@ -84,6 +90,10 @@ extension EffectSearch {
             if isDeletion, !service.owners.isEmpty, service.owners.allSatisfy({ $0.uid == change.targetUID }) {
                 continue
             }
+            // A selector that is broader than the target's is made for several workloads, such as a release and its canary.
+            let isBroader: Bool =
+                change.kind != .job
+                && (change.before?[path: "selector", "matchLabels"]).texts.keys.contains { selector[$0] == nil }
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: .all($0)) ?? []
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
@@ -92,7 +102,8 @@ extension EffectSearch {
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
             add(
                 EmptiedService(
-                    name: Self.name(of: service), uid: service.objectUID, spec: service["spec"], isShared: isShared,
+                    name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
+                    isShared: isShared || isBroader,
                     pointedAt: writers.compactMap(\.time).max()))
         }
     }

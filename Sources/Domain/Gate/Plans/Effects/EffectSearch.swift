@@ -116,7 +116,7 @@ struct EffectSearch {
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
         users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = [],
-        readers: [RelatedObject] = [], backends: [ServiceBackend] = []
+        readers: [RelatedObject] = [], peers: [ServicePeer] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
@@ -125,7 +125,7 @@ struct EffectSearch {
             found.append(
                 FoundEffect(
                     effect: effect, isOwnWork: isOwnWork, cause: cause, users: users, reachesOthers: reachesOthers,
-                    jobUIDs: jobUIDs, readers: readers, backends: backends))
+                    jobUIDs: jobUIDs, readers: readers, peers: peers))
         }
     }
 

@@ -127,7 +127,7 @@ struct GrantReview {
     private func isNeededByOthers(_ found: FoundEffect) -> Bool {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         if let service = found.service { return grant.status.objects[service.uid] == nil && !own.owns(service) }
-        if found.backends.contains(where: { isGranted($0.workload).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
+        if found.peers.contains(where: { isGranted($0.related).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
         return !found.isOwnWork && found.readers.contains { (isGranted($0) ?? own.isStillOwn($0)) != true }
     }
 

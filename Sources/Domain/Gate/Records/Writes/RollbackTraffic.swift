@@ -25,7 +25,7 @@ package struct RollbackTraffic {
             let view = PodView(service.now)
             let serving: [Fate] = workloads.filter { Self.isReady($0.now) && Self.serves($0.now, service.now) }
             guard let then = service.then else {
-                let user: Fate? = ingresses.first { Self.backends(in: $0.then).contains(view.name) }
+                let user: Fate? = ingresses.first { $0.then?.backendServices.contains(view.name) == true }
                 if let user, !serving.isEmpty { found[view.uid ?? ""] = "Ingress \(PodView(user.now).name) needs it" }
                 continue
             }
@@ -52,14 +52,5 @@ package struct RollbackTraffic {
         let targets: [JSONValue] = (service[path: "spec", "ports"]?.arrayValue ?? []).compactMap { $0["targetPort"] }
         return !selector.isEmpty && LabelSelector(matchLabels: selector).matches(template.labels)
             && targets.allSatisfy { $0.stringValue == nil || template.portNames.contains($0) }
-    }
-
-    private static func backends(in ingress: JSONValue?) -> [String] {
-        let paths: [JSONValue] = (ingress?[path: "spec", "rules"]?.arrayValue ?? []).flatMap {
-            $0[path: "http", "paths"]?.arrayValue ?? []
-        }
-        return (paths.map { $0["backend"] } + [ingress?[path: "spec", "defaultBackend"]]).compactMap {
-            $0?[path: "service", "name"]?.stringValue
-        }
     }
 }

@@ -45,7 +45,7 @@ extension ChangeRequest {
             let found: FoundEffect? = search.found.first { found in
                 if mustServe, found.effect.isOutage == true { return true }
                 if found.service != nil { return false }
-                let isOwn: Bool = found.isLossOfAdded(by: change) && own.mayDisconnect(found.backends, in: plan)
+                let isOwn: Bool = found.isLossOfAdded(by: change) && own.mayDisconnect(found.peers, in: plan)
                 guard !isOwn, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
                 return switch found.effect.type {
                 case .dataLost where change.kind == .configMap && change.operation == .delete:

@@ -40,7 +40,7 @@ extension GateInput {
             let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-                if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.backends, in: plan) { return false }
+                if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan) { return false }
                 if let service = found.service, !service.hasComeToDepend(since: start) || own.owns(service) {
                     return false
                 }

@@ -1,0 +1,62 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// Finds the workloads and the Ingresses that lose their traffic when a Service is deleted or pointed elsewhere.
+extension EffectSearch {
+    /// Those that route to the target.
+    mutating func ingresses() -> [ServicePeer] {
+        (answer(to: .ingresses) ?? []).filter { $0.backendServices.contains(change.target) }.map { ingress in
+            let writers: [FieldWriter] = FieldWriter.all(of: ingress).filter { $0.owns(["spec"]) }
+            let isOriginal: Bool =
+                !writers.isEmpty && !writers.contains { $0.hasWritten(after: change.state.createdAt) }
+            return ServicePeer(related: RelatedObject(ingress, of: .ingress), isOriginal: isOriginal)
+        }
+    }
+
+    mutating func workloads(of serving: [PodView], selectedBy selector: [String: String]) -> [ServicePeer] {
+        var peers: [ServicePeer] = []
+        for pod in serving {
+            guard let workload = workload(of: pod) else { continue }
+            let isOriginal: Bool = wasSelectedFromStart(pod, by: selector)
+            if let index = peers.firstIndex(where: { $0.related.uid == workload.uid }) {
+                peers[index].isOriginal = peers[index].isOriginal || isOriginal
+            } else {
+                peers.append(ServicePeer(related: workload, isOriginal: isOriginal))
+            }
+        }
+        // They tell whether a workload is still its creator's own.
+        if !peers.isEmpty { _ = answer(to: .autoscalers) }
+        return peers
+    }
+
+    /// Nil if the workload is gone, and its pod is about to follow.
+    private mutating func workload(of pod: PodView) -> RelatedObject? {
+        guard let (owner, name) = pod.workload, let kind = Neighbors.podOwners.first(where: { $0.name == owner }) else {
+            return RelatedObject(pod.object, of: .pod)
+        }
+        return answer(to: .all(kind))?.first { Self.name(of: $0) == name }.map { RelatedObject($0, of: kind) }
+    }
+
+    /// Times have whole seconds, so a pod from the same second as the Service counts as older.
+    private func wasSelectedFromStart(_ pod: PodView, by selector: [String: String]) -> Bool {
+        guard let start = change.state.createdAt, let created = pod.createdAt else { return true }
+        let isLabeledSince: Bool = FieldWriter.all(of: pod.object).contains { writer in
+            writer.manager.isRunByPerson && writer.hasWritten(after: start)
+                && selector.keys.contains { writer.owns(["metadata", "labels", $0]) }
+        }
+        return created <= start && !isLabeledSince
+    }
+}
+
+extension JSONValue {
+    /// The names of the Services to which an Ingress routes.
+    var backendServices: [String] {
+        let paths: [JSONValue] = (self[path: "spec", "rules"]?.arrayValue ?? []).flatMap {
+            $0[path: "http", "paths"]?.arrayValue ?? []
+        }
+        return (paths.map { $0["backend"] } + [self[path: "spec", "defaultBackend"]]).compactMap {
+            $0?[path: "service", "name"]?.stringValue
+        }
+    }
+}
