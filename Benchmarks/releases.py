@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from leases import Agent, deployment, installed, main, report, run
+from leases import Agent, deployment, installed, main, processor_seconds, report, run
 
 SECRETS = "/api/v1/namespaces/{}/secrets"
 SIZES, ROUNDS, BURST = (20, 500), 30, 300
@@ -71,13 +71,16 @@ def releases(program: str, folder: Path, port: int) -> None:
             command = ["kubectl", "create", "--dry-run=server", "-f-", "-n", agents[0].name]
             # Interlock does not see a person's records, so they show what kubectl and the API server alone take away.
             for sender, identity in ("a person", []), ("an agent", ["--as", agents[0].name, "--as-group", "ai-agents"]):
+                used, start = processor_seconds(process), time.monotonic()
                 with ThreadPoolExecutor(4) as pool:
                     sent = [pool.submit(run, *command, *identity, text=large) for _ in range(40)]
                     beside = [agents[1].scale()]
                     while not all(answer.done() for answer in sent):
                         beside.append(agents[1].scale())
                 count = len([answer.result() for answer in sent])
-                report(f"beside {count} records of {megabytes} MB from {sender}", beside)
+                cores = (processor_seconds(process) - used) / (time.monotonic() - start)
+                cost = f"; the controller used {cores:.2f} cores"
+                report(f"beside {count} records of {megabytes} MB from {sender}", beside, cost)
         print(peak_memory(process))
         maps = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"map-{n}"}} for n in range(BURST)]
         chart, name = folder / agents[0].name, agents[0].name
