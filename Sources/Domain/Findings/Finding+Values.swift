@@ -17,6 +17,8 @@ extension Finding {
         "TooManyGPUs", "SurgeExceedsGPUs", "RateOverBudget", "RestOfPeriodOverBudget", "WholePeriodOverBudget",
         "Concealed", "RuleViolated", "ApprovalRequired",
     ]
+    /// Of the findings about a total that could not be computed.
+    package static let unknownTotalCodes: Set<String> = ["NotCheckable", "TotalGPUsUnknown", "TotalCostUnknown"]
     package static let grantCeilingCode: String = Finding.grantCeilingExceeded(
         grant: "", resource: "", found: 0, limit: 0
     ).code

@@ -106,6 +106,21 @@ struct VerdictRecordTests {
         #expect(try same.replay(under: spec) == [.allowed])
     }
 
+    @Test(
+        "a replay says that a change exceeded a total only if that total was known",
+        arguments: [("TooManyGPUs", "it exceeded"), ("TotalGPUsUnknown", "it could not be checked")])
+    func earlierTotal(code: String, words: String) throws {
+        var audit = try AuditWorld()
+        audit.make(WriteWorld.restart()) { group, _ in
+            var rule = RuleVerdict()
+            (rule.policy, rule.rule, rule.kind, rule.code) = ("shop", "bounds.maxGPUs", .gpuTotal, code)
+            rule.decision = .deny
+            group.rules = [rule]
+        }
+        let outcomes = try audit.replay(under: "allow: [{actions: [Restart]}]\nbounds: {maxGPUs: 4}")
+        #expect(outcomes.count == 1 && "\(outcomes)".contains(words), "\(outcomes)")
+    }
+
     @Test("a replay selects namespaces by the labels that they have today")
     func relabelled() throws {
         var audit = try AuditWorld()

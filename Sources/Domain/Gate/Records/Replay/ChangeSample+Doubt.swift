@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import JSON
 
@@ -19,7 +20,9 @@ extension ChangeSample {
         if let rule = totals.first,
             policies.contains(where: { $0.content.budget != nil || !$0.limits.totals.isEmpty })
         {
-            return "it exceeded \(rule.name) at the time, and the totals of that time are not recorded"
+            let isUnknown: Bool = Finding.unknownTotalCodes.contains(rule.code ?? "")
+            let verb: String = isUnknown ? "could not be checked against" : "exceeded"
+            return "it \(verb) \(rule.name) at the time, and the totals of that time are not recorded"
         }
         let entries: [Allowance] = policies.flatMap(\.allowances.entries).map(\.allowance)
         guard change.outcome == .allowed else {
