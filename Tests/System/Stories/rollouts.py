@@ -376,6 +376,16 @@ class RolloutStory(Team):
         require(status["phase"] == "Failed" and "Deployment second" in status["message"], status["message"])
         self.note = "the second workload was not restarted"
 
+    def loosened_reload(self):
+        """The strategy changes before a reloader has restarted the workload for a new value of its ConfigMap."""
+        item, settings = self.server("chat", 2, gpus=0), make("ConfigMap", "app", self.name, data={"a": "1"})
+        self.admin.create(settings)
+        self.admin.patch(item, {"metadata": {"annotations": {"configmap.reloader.stakater.com/reload": "app"}}})
+        with self.undisturbed():
+            self.agent.patch(settings, {"data": {"a": "2"}})
+            self.refused(lambda: self.agent.patch(item, {"spec": {"strategy": RECREATE}}), "its 2 ready pods")
+        self.note = "the strategy has waited"
+
     def restored_strategy(self):
         """The API server adds settings to a rolling update, which must go with it."""
         item = self.server("chat", 2, gpus=0)

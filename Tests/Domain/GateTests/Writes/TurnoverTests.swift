@@ -216,6 +216,27 @@ struct TurnoverTests {
                 == [.allow, replicas == 1 ? .requireApproval : .allow])
     }
 
+    @Test(
+        "a restart for a ConfigMap counts together with a concurrent change of the strategy, in either order",
+        arguments: [
+            ([:], ["strategy": ["type": "Recreate"]], Decision.requireApproval),
+            (["paused": true, "strategy": ["type": "Recreate"]], ["paused": false], .requireApproval),
+            ([:], ["strategy": ["rollingUpdate": ["maxUnavailable": 1]]], .allow),
+        ] as [(JSONValue, JSONValue, Decision)])
+    func loosenedReload(spec: JSONValue, patch: JSONValue, expected: Decision) throws {
+        var live = try Live("Deployment", pods: ["old", "old"], spec)
+        live.object["metadata"]?["annotations"] = ["configmap.reloader.stakater.com/reload": "web"]
+        live.world.neighbors?.append(live.object)
+        let (world, old) = (live.world, WriteWorld.object("ConfigMap", ["data": ["PORT": "1"]]))
+        let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
+        let edit = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": patch])))
+        for (first, second) in [(reload, edit), (edit, reload)] {
+            let stops = first.addingUpStops(under: world.policies).stops
+            let later = second.addingUpStops(after: stops, under: world.policies).request
+            #expect([first, later].map { Gate.assess($0, in: world.context).verdict.decision } == [.allow, expected])
+        }
+    }
+
     @Test("an autoscaler's stop is over once its minimum is back at the replicas")
     func undone() throws {
         let live = try Live("StatefulSet", pods: ["old", "old", "old"])

@@ -63,3 +63,10 @@ package struct PodStop: Sendable, Hashable {
         }
     }
 }
+
+extension [PodStop] {
+    /// The spec that another write gives the target of a change, if that write is not stored yet.
+    func pendingSpec(of change: TargetChange) -> JSONValue? {
+        last { $0.isAbout(change) && $0.spec != nil && $0.generation == change.state.generation }?.spec
+    }
+}

@@ -18,6 +18,8 @@ extension EffectSearch {
         guard change.mayCauseReloads else { return }
         for kind in Self.reloadedKinds { _ = answer(to: .all(kind)) }
         for restart in change.reloads {
+            // They can matter beside a concurrent write, which becomes known only after the neighbors were read.
+            _ = answer(to: .budgets)
             let cause: String = "lets a reloader restart \(restart.kind.name) \(Self.list([restart.target]))"
             searchWorkload(in: restart, causedBy: cause)
         }

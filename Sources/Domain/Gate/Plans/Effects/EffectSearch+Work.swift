@@ -153,18 +153,19 @@ extension EffectSearch {
             return
         }
         searchLargerPods(among: live.pods)
-        // A rollout takes its room also if it has no ready pod to stop.
-        if change.through == nil, let rollout = change.widenedRollout {
+        // Also if it stops no ready pod, its rollout takes room, and its strategy applies to a concurrent restart.
+        if change.through == nil, change.widenedRollout != nil || change.loosensRollout {
             stop = PodStop(
-                kind: change.kind.name, name: change.target, remaining: .max, generation: change.state.generation,
-                rollout: rollout)
+                kind: change.kind.name, name: change.target, remaining: .max, spec: change.after,
+                generation: change.state.generation, rollout: change.widenedRollout)
         }
         guard live.ready > 0 else { return searchLateScaleDown(of: live) }
         let earlier: Int = found.count
         let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
         var possible: [PodLoss] = losses(of: live, under: range)
-        // A restart has been judged with its ConfigMap, so it matters only beside a change that stops pods too.
-        if change.awaitsRestart, possible.contains(where: { $0.turnover.remaining < $0.baseline.remaining }),
+        // A restart has been judged with its ConfigMap, so it matters only beside a change that lets more pods stop.
+        if change.awaitsRestart,
+            change.loosensRollout || possible.contains(where: { $0.turnover.remaining < $0.baseline.remaining }),
             let restarted = livePods(isRestarted: true)
         {
             possible = losses(of: restarted, under: range)

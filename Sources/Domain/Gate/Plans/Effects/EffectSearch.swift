@@ -88,23 +88,21 @@ struct EffectSearch {
         }
     }
 
-    /// Adds the effects of another change, which a controller makes in response to this one.
+    /// Adds the effects of a restart, which a reloader makes in response to this change.
     mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
+        if let spec = change.state.otherStops.pendingSpec(of: other) { other.after = spec.merging(patch: Self.reload) }
         // Workloads that share a disruption budget restart at the same time.
         other.state.otherStops = (change.state.otherStops + restarts).filter { !$0.isAbout(other) }
         (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
         search.searchWorkload()
         search.searchDependents()
         unasked = search.unasked
-        if let stop = search.stop {
-            var restart = PodStop(
-                kind: stop.kind, name: stop.name, remaining: stop.remaining, generation: stop.generation,
-                isRestart: true)
-            restart.rollout = stop.rollout
-            restarts.append(restart)
-        }
+        restarts.append(
+            PodStop(
+                kind: other.kind.name, name: other.target, remaining: search.stop?.remaining ?? .max,
+                generation: other.state.generation, rollout: search.stop?.rollout, isRestart: true))
         for other in search.found {
             let effect: PlannedEffect = other.effect
             add(

@@ -195,13 +195,7 @@ extension TargetChange {
     /// The change in the worst order with those that are not stored yet.
     fileprivate var besideOtherStops: TargetChange {
         var change: TargetChange = self
-        if through != nil,
-            let spec = state.otherStops.last(where: {
-                $0.isAbout(self) && $0.spec != nil && $0.generation == state.generation
-            })?.spec
-        {
-            change.after = spec
-        }
+        if through != nil, let spec = state.otherStops.pendingSpec(of: self) { change.after = spec }
         // The rollout of a StatefulSet does not wait for a pod whose deletion comes a moment later.
         if kind == .statefulSet, state.otherStops.contains(where: { $0.uid != nil && $0.name.hasPrefix(target + "-") })
         {

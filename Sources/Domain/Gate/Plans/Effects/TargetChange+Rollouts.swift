@@ -47,6 +47,17 @@ extension TargetChange {
         return progress
     }
 
+    /// Whether a rollout can stop more pods at a time than before the change.
+    var loosensRollout: Bool {
+        guard let before, let after, operation != .delete else { return false }
+        let replicas: Int = after["replicas"].podCount ?? existingPods
+        let (old, new) = (
+            RolloutStrategy(of: kind, before, replicas: replicas), RolloutStrategy(of: kind, after, replicas: replicas)
+        )
+        return new.replacesPods
+            && (!old.replacesPods || new.unavailable > old.unavailable || new.partition < old.partition)
+    }
+
     /// Whether it returns to a revision that still runs, with no more pods than the unfinished rollout can have anyway.
     var isUndoWithinRollout: Bool {
         guard changesTemplate, state.isStatusCurrent, let progress = widenedRollout, podsWithNewTemplate > 0,
