@@ -405,6 +405,14 @@ class RolloutStory(Team):
         pod = make("Pod", next(name for name in names if name.startswith("chat")), self.name)
         patiently(lambda: self.agent.delete(pod))
 
+    def parallel_deletions(self):
+        """There is room for the replacement of only one pod that stops slowly."""
+        self.server("chat", 5, grace=60)
+        until("all count", lambda: self.status(make("GuardPolicy", self.policy)).get("gpusCommitted") == 6)
+        pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
+        refusals = self.refusals_among([functools.partial(self.agent.delete, pod) for pod in pods[:3]])
+        require(len(refusals) == 2 and all("exceed the limit of 7" in text for text in refusals), refusals)
+
     def shorter_grace(self):
         item = self.server("chat", 3, grace=35)
         spec = image("2-bad")

@@ -3,6 +3,7 @@
 import json
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from api import Client, Failure, Refusal, make, require, run, until
@@ -124,6 +125,18 @@ class Team:
             require(words in str(refusal), f"expected {words!r} in: {refusal}")
             return "".join(re.findall(r"interlock wait (\S+)", str(refusal)))
         raise Failure(f"a write passed that should have been refused with {words!r}")
+
+    def refusals_among(self, writes):
+        """Sends them at the same time."""
+
+        def refusal(send):
+            try:
+                patiently(send)
+            except Refusal as error:
+                return str(error)
+
+        with self.undisturbed(), ThreadPoolExecutor() as pool:
+            return [text for text in pool.map(refusal, writes) if text]
 
     def request(self, name, **spec):
         reasons = {"agent": "bot", "objective": "Run an experiment", "justification": "It is due today"}

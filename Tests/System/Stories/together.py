@@ -1,7 +1,7 @@
 """Losses that take several objects or several requests."""
 
+import functools
 import re
-from concurrent.futures import ThreadPoolExecutor
 
 from api import Refusal, make, require, until
 from team import Team, patiently
@@ -37,8 +37,7 @@ class TogetherStory(Team):
         # The replacements stay unready.
         self.world.kubelets.stalled.add((self.name, "parallel"))
         pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "parallel"]
-        with self.undisturbed(), ThreadPoolExecutor() as pool:
-            refusals = list(pool.map(lambda pod: self.refusal(lambda: self.agent.delete(pod)), pods))
+        refusals = self.refusals_among([functools.partial(self.agent.delete, pod) for pod in pods])
         require(sum("last ready pod" in text for text in refusals) == 1, f"concurrent deletions: {refusals}")
 
         for name in "ab":

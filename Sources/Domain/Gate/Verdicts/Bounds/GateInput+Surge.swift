@@ -59,7 +59,7 @@ extension GateInput {
         }
         var gpus: Int = 0
         for tree in trees {
-            var extra: [WorkloadID: Int] = podsOfOtherAutoscalers(in: tree)
+            var extra: [WorkloadID: Int] = otherReplacements(in: tree)
             for (id, rollout) in otherRollouts(in: tree) {
                 let most: Int = tree.branches[id]?.shape?.replicas?.most ?? rollout.replicas
                 let pods: Int = rollout.peak(scaledTo: most) - max(most, presentPods(of: rollout, id, in: tree))
@@ -82,22 +82,30 @@ extension GateInput {
         return gpus
     }
 
-    /// The pods that autoscalers can start beside those that stop slowly, as far as the total does not have them.
-    private func podsOfOtherAutoscalers(in tree: OwnerTree) -> [WorkloadID: Int] {
-        guard let objects = context.commitments.existing[tree.namespace]?.workloads, !objects.scalers.isEmpty else {
-            return [:]
-        }
+    /// The pods that autoscalers, or the owners of deleted pods, can start beside those that stop slowly, as far as the total does
+    /// not have them.
+    private func otherReplacements(in tree: OwnerTree) -> [WorkloadID: Int] {
+        guard let objects = context.commitments.existing[tree.namespace]?.workloads else { return [:] }
         let changes: [TargetChange] = tree.namespace == request.namespace ? request.changes : []
         let stops: Set<PodStop> = Set(changes.flatMap(\.state.otherStops).filter { $0.restored > 0 })
-        let pods: [WorkloadID?: [PodRecord]] = Dictionary(grouping: objects.pods.values.filter { $0.until == nil }) {
-            $0.owner.flatMap(objects.owner)
+        func workload(of pod: PodRecord) -> WorkloadID? {
+            pod.owner.map { $0.kind == .replicaSet ? objects.owner(of: $0) ?? $0 : $0 }
         }
+        // The cache may not show yet that the pods of the latest deletions and scale-downs are terminating.
+        let deleted: [PodRecord] = stops.filter { $0.uid != nil && !changes.contains(where: $0.isAbout) }
+            .compactMap { objects.pods[$0.name] }.filter { $0.until == nil }
+        let scaled: [WorkloadID] = objects.scalers.values.map(\.target).filter { $0.kind == .deployment }
+        let ids: Set<WorkloadID> = Set(scaled + deleted.compactMap(workload))
+        guard !ids.isEmpty else { return [:] }
+        let pods: [WorkloadID?: [PodRecord]] = Dictionary(
+            grouping: objects.pods.values.filter { $0.until == nil }, by: workload)
         var extra: [WorkloadID: Int] = [:]
-        for id in objects.scalers.values.map(\.target) where id.kind == .deployment {
-            guard let own = pods[id], let most = tree.branches[id]?.shape?.replicas?.most else { continue }
-            // The cache may not show yet that the pods of the latest scale-downs are terminating.
+        for id in ids {
+            guard let own = pods[id] else { continue }
+            let most: Int = tree.branches[id]?.shape?.replicas?.most ?? own.count { $0.stopsWithin == nil }
             let recent: Int = stops.filter { $0.name == id.name }.map(\.restored).reduce(0, +)
-            let slow: Int = max(recent, own.count { $0.stopsWithin ?? 0 > RolloutProgress.briefGrace })
+            let unseen: Int = deleted.count { $0.stopsWithin == nil && workload(of: $0) == id }
+            let slow: Int = unseen + max(recent, own.count { $0.stopsWithin ?? 0 > RolloutProgress.briefGrace })
             if slow > 0 { extra[id] = most + slow - max(most, own.count) }
         }
         for change in changes { extra[WorkloadID(change.kind, change.target)] = nil }
