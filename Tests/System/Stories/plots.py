@@ -97,7 +97,7 @@ METHODS = {
         untried-template stopped-release remembered-revision attempted-repair unreported-outage undone-task
         corrected-task retried-release manual-rollout moving-task removing-task stuck-set needed-settings
         edited-creation own-run added-deadline double-run suspended-run changed-template replaced-run raised-creation
-        created-overlap approved-overlap
+        created-overlap approved-overlap parallel-runs
     """,
     "rollback": """
         ended-rollback crowded-rollback unleased-rollback surging-rollback nested-rollback blue-green exposing-task

@@ -393,6 +393,22 @@ class RepairStory(RolloutStory):
         require(len(run("kubectl", "get", "jobs", "-n", self.name, "-oname").split()) == 1, "both have started")
         self.note = "one run has waited"
 
+    def parallel_runs(self):
+        """Of several runs that arrive together, one starts. Neither it nor a refused name holds the next run."""
+        spec = self.exclusive_job()
+        jobs = [make("Job", name, self.name, spec=spec) for name in ("one", "two", "three")]
+        refusals = self.refusals_among([functools.partial(self.agent.create, job) for job in jobs])
+        require(len(refusals) == 2 and all("allows no concurrent runs" in text for text in refusals), refusals)
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+        (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "nightly"]
+        self.world.kubelets.finish(pod, code=0)
+        first = make("Job", pod["metadata"]["labels"]["job-name"], self.name, spec=spec)
+        until("it has finished", lambda: self.status(first).get("completionTime"))
+        self.refused(lambda: self.agent.create(first), "already exists")
+        patiently(lambda: self.agent.create(make("Job", "next", self.name, spec=spec)))
+        self.note = "the runs have followed each other"
+
     def needed_settings(self):
         """The rollback of a task deletes its new ConfigMaps, except those that a person reads or has edited."""
 

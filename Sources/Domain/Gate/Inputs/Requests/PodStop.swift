@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Ready pods that another change is about to stop, although a list may still show them.
+/// What another change is about to do to pods, above all to stop ready ones, although a list may not show it yet.
 package struct PodStop: Sendable, Hashable {
     /// Of the pod, or else of the workload.
     let kind: String
@@ -24,6 +24,14 @@ package struct PodStop: Sendable, Hashable {
     var isRestart: Bool = false
     /// Set if the change may yet be refused for this loss. It then counts only where it makes a verdict stricter.
     var isOnlyForBudgets: Bool = false
+    /// Set for a new Job, which stops nothing itself, but which no other run of its CronJob may overlap.
+    var run: Run?
+
+    struct Run: Sendable, Hashable {
+        let cronJobUID: String
+        /// The UIDs of the Jobs that existed before. A task chooses the name of its Job later, so only these can tell it apart.
+        let earlierJobs: Set<String>
+    }
 
     var onlyForBudgets: PodStop {
         PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isOnlyForBudgets: true)
@@ -39,8 +47,12 @@ package struct PodStop: Sendable, Hashable {
 
     func isAbout(_ change: TargetChange) -> Bool { kind == change.kind.name && name == change.target }
 
-    /// Whether a later change gives the workload its replicas back.
+    /// Whether a later change gives the workload its replicas back, or deletes the run.
     package func isUndone(by change: TargetChange) -> Bool {
+        if let run {
+            return change.kind == .job && change.operation == .delete
+                && change.targetUID.map(run.earlierJobs.contains) == false
+        }
         guard isAbout(change) else { return false }
         if change.through != nil {
             return range != nil && change.state.minReplicasAfter ?? 0 >= change.state.replicas ?? .max

@@ -223,13 +223,15 @@ extension ChangeRequest {
         var earlier: [PodStop] = recent
         for (index, change) in changes.enumerated() {
             guard change.kind.isReloadable || policies.workloadKinds.mayRunPods(change.kind) else { continue }
+            earlier.removeAll { $0.run != nil && $0.isUndone(by: change) }
             request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
-            guard change.kind.isReloadable || change.state.status != nil else { continue }
+            guard change.kind.isReloadable || change.state.status != nil || change.isBesideCronJobs else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
             earlier += own
             let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
-            stops += losses.isEmpty ? own : own.compactMap(\.onlyForLimits)
+            // The runs of one request follow each other, so they count only for other requests.
+            stops += losses.isEmpty ? own + search.runs : own.compactMap(\.onlyForLimits)
             if !losses.isEmpty, losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
                 stops += own.map(\.onlyForBudgets)
             }

@@ -16,9 +16,26 @@ extension EffectSearch {
         for cronJob in candidateCronJobs where cronJob[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow" {
             // The work of a grant is its agent's to lose.
             if change.state.grantedUIDs?.contains(cronJob.objectUID) == true { continue }
-            guard ownerOfNewJob != nil || hasSpec(of: cronJob), hasUnfinishedJob(cronJob) else { continue }
-            let name: String = Self.list([Self.name(of: cronJob)])
-            add(.workLost, "overlaps with an unfinished run of CronJob \(name), which allows no concurrent runs")
+            guard ownerOfNewJob != nil || hasSpec(of: cronJob), let jobs = answer(to: .jobs) else { continue }
+            let own: [JSONValue] = Self.runs(of: cronJob, among: jobs)
+            let rest: String = "of CronJob \(Self.list([Self.name(of: cronJob)])), which allows no concurrent runs"
+            if own.contains(where: { !$0.isFinishedJob }) {
+                add(.workLost, "overlaps with an unfinished run \(rest)")
+            } else if hasUnlistedRun(of: cronJob, beside: own) {
+                add(.workLost, "can overlap with a just requested run \(rest)")
+            } else if change.direct == nil || !jobs.contains(where: { Self.name(of: $0) == change.target }) {
+                // Otherwise, the API server will refuse the name.
+                let run = PodStop.Run(cronJobUID: cronJob.objectUID, earlierJobs: Set(jobs.map(\.objectUID)))
+                runs.append(PodStop(kind: change.kind.name, name: change.target, remaining: .max, run: run))
+            }
+        }
+    }
+
+    /// Whether another request has started one that the list does not show yet. A write with the same name only repeats it.
+    private func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
+        change.state.otherStops.contains { stop in
+            guard let run = stop.run, change.direct == nil || !stop.isAbout(change) else { return false }
+            return run.cronJobUID == cronJob.objectUID && run.earlierJobs.isSuperset(of: listed.map(\.objectUID))
         }
     }
 
@@ -45,7 +62,7 @@ extension EffectSearch {
     }
 
     /// The status of a CronJob does not list the Jobs that were started by hand, and it does not own those of tasks.
-    private mutating func hasUnfinishedJob(_ cronJob: JSONValue) -> Bool {
+    private static func runs(of cronJob: JSONValue, among jobs: [JSONValue]) -> [JSONValue] {
         // Without the tags, because the CronJob can have got a new release since a run began.
         func programs(of object: JSONValue) -> [[JSONValue?]] {
             PodView.template(in: object["spec"]).containerSpecs.map {
@@ -58,9 +75,7 @@ extension EffectSearch {
             return job.owners.allSatisfy { $0.kind != TargetKind.cronJob.name }
                 && programs(of: job) == programs(of: cronJob) && labels.allSatisfy { own[$0.key] == $0.value }
         }
-        return answer(to: .jobs)?.contains { job in
-            !job.isFinishedJob && (job.owners.contains { $0.uid == cronJob.objectUID } || resembles(job))
-        } ?? false
+        return jobs.filter { job in job.owners.contains { $0.uid == cronJob.objectUID } || resembles(job) }
     }
 
     private func hasSpec(of cronJob: JSONValue) -> Bool {

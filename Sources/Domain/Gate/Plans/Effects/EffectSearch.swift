@@ -23,6 +23,8 @@ struct EffectSearch {
     var stop: PodStop?
     /// The same for the workloads that a reloader restarts because of it.
     private(set) var restarts: [PodStop] = []
+    /// The same for a run of CronJobs that allow no other beside it.
+    var runs: [PodStop] = []
 
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }

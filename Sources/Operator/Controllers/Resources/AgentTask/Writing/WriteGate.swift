@@ -137,14 +137,17 @@ struct WriteGate: Sendable {
         -> WriteResult?
     {
         guard let plan = task.status.plan, let verdict = task.status.verdict else { return nil }
-        let request: ChangeRequest = try await withNeighbors(changes, of: task)
+        var request: ChangeRequest = try await withNeighbors(changes, of: task)
         let mayBeRepair: Bool = verdict.decision == .allow && context.cluster.policySetNow.allowsRunsOfCronJobs
         guard mayBeRepair || request.changes.contains(where: \.isBesideCronJobs) else { return nil }
-        return judge(request, at: now) { snapshot throws(NotReady) in
+        request = context.recentStops.reserve(request, under: context.cluster.policySetNow, at: now)
+        let result: WriteResult? = judge(request, at: now) { snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
             return (loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)).map(WriteResult.differs)
         }
+        context.recentStops.settle(request, hasPassed: result == nil)
+        return result
     }
 
     private func lossOfRollback(_ changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
