@@ -213,6 +213,10 @@ struct PlannedDifferenceTests {
             #expect(shown(.pod, ["containers": [container]]).contains(policy) == isShown, "\(image)")
         }
         #expect(shown(.pod, ["serviceAccount": "db", "serviceAccountName": "db"]) == "spec:serviceAccountName: db")
+        let template: JSONValue = ["apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": ["name": "data"]]
+        let set = shown(
+            TargetKind(group: "apps", name: "StatefulSet"), ["serviceName": "", "volumeClaimTemplates": [template]])
+        #expect(set.contains("data") && !["serviceName", "apiVersion", "kind"].contains { set.contains($0) })
         let network = TargetKind(group: "networking.k8s.io", name: "NetworkPolicy")
         #expect(!shown(network, ["ingress": [["ports": ports]], "policyTypes": ["Ingress"]]).contains("Ingress"))
         #expect(

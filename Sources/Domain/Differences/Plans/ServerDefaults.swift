@@ -67,7 +67,8 @@ struct ServerDefaults {
             "/spec/strategy/rollingUpdate": ["maxSurge": "25%", "maxUnavailable": "25%"],
         ],
         "StatefulSet.apps": [
-            "/spec": ["podManagementPolicy": "OrderedReady", "revisionHistoryLimit": 10],
+            "/spec": ["podManagementPolicy": "OrderedReady", "revisionHistoryLimit": 10, "serviceName": ""],
+            "/spec/volumeClaimTemplates": ["apiVersion": "v1", "kind": "PersistentVolumeClaim"],
             "/spec/updateStrategy": ["type": "RollingUpdate"],
             "/spec/updateStrategy/rollingUpdate": ["partition": 0, "maxUnavailable": 1],
             "/spec/volumeClaimTemplates/spec": ["volumeMode": "Filesystem"],
