@@ -111,7 +111,7 @@ METHODS = {
         adopted-range pending-surge unborn-surge reloading-rollback labelled-pods harmful-rollback restored-strategy
         two-rollouts autoscaled-rollout full-undo autoscaled-grace paused-surge slow-undo early-growth later-loss
         later-surge shared-minimum autoscaled-return exact-room exact-deletion shorter-grace undone-set returned-set
-        returned-pods slow-return named-surge loosened-reload parallel-deletions
+        returned-pods slow-return named-surge loosened-reload parallel-deletions widened-reload
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -1,6 +1,7 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
 import functools
+from contextlib import contextmanager
 
 from api import Failure, make, require, run, until
 from team import Team, patiently
@@ -376,13 +377,28 @@ class RolloutStory(Team):
         require(status["phase"] == "Failed" and "Deployment second" in status["message"], status["message"])
         self.note = "the second workload was not restarted"
 
-    def loosened_reload(self):
-        """The strategy changes before a reloader has restarted the workload for a new value of its ConfigMap."""
-        item, settings = self.server("chat", 2, gpus=0), make("ConfigMap", "app", self.name, data={"a": "1"})
-        self.admin.create(settings)
+    @contextmanager
+    def pending_reload(self, item):
+        settings = self.admin.create(make("ConfigMap", "app", self.name, data={"a": "1"}))
         self.admin.patch(item, {"metadata": {"annotations": {"configmap.reloader.stakater.com/reload": "app"}}})
+        until("its status is current", lambda: self.status(item)["observedGeneration"] == 2)
         with self.undisturbed():
             self.agent.patch(settings, {"data": {"a": "2"}})
+            yield
+
+    def widened_reload(self):
+        """Until the reloader has restarted the workload, its added pods will be replaced too."""
+        item = self.server("chat", 2, grace=35)
+        with self.pending_reload(item):
+            self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+            self.waits(lambda: self.agent.create(self.scaler_of("chat", 5, least=5)))
+            self.agent.patch(item, {"spec": {"replicas": 3}})
+            self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}))
+
+    def loosened_reload(self):
+        """The strategy changes before a reloader has restarted the workload for a new value of its ConfigMap."""
+        item = self.server("chat", 2, gpus=0)
+        with self.pending_reload(item):
             self.refused(lambda: self.agent.patch(item, {"spec": {"strategy": RECREATE}}), "its 2 ready pods")
         self.note = "the strategy has waited"
 

@@ -20,8 +20,8 @@ package struct PodStop: Sendable, Hashable {
     var rollout: RolloutProgress?
     /// Those that their owner or an autoscaler can replace while they are still terminating.
     var restored: Int = 0
-    /// Whether a reloader is about to give the workload a new template, whatever other writes do to its spec.
-    var isRestart: Bool = false
+    /// The template that a reloader is about to replace, whatever other writes do to the rest of the spec.
+    var restartedTemplate: JSONValue?
     /// Set if the change may yet be refused for this loss. It then counts only where it makes a verdict stricter.
     var isOnlyForBudgets: Bool = false
     /// Set for a new Job, which stops nothing itself, but which no other run of its CronJob may overlap.
@@ -53,7 +53,7 @@ package struct PodStop: Sendable, Hashable {
             return change.kind == .job && change.operation == .delete
                 && change.targetUID.map(run.earlierJobs.contains) == false
         }
-        guard isAbout(change) else { return false }
+        guard isAbout(change), restartedTemplate == nil else { return false }
         if change.through != nil {
             return range != nil && change.state.minReplicasAfter ?? 0 >= change.state.replicas ?? .max
         }

@@ -84,7 +84,9 @@ struct WorkloadSurvey: Sendable {
         let restarts: [TargetChange] = request.changes.filter { !request.restores($0) }.flatMap(\.reloads)
         guard !restarts.isEmpty else { return [] }
         var seen: Set<WorkloadID> = Set(
-            request.changes.filter(\.changesTemplate).map { WorkloadID($0.kind, $0.target) })
+            request.changes.filter { $0.changesTemplate || ($0.awaitsRestart && $0.widenedRollout != nil) }.map {
+                WorkloadID($0.kind, $0.target)
+            })
         return restarts.filter { seen.insert(WorkloadID($0.kind, $0.target)).inserted }.map { restart in
             let counted: CountedWorkload? = context.commitments.workloads.first {
                 $0.isTarget(of: restart, in: request)

@@ -104,7 +104,8 @@ struct EffectSearch {
         restarts.append(
             PodStop(
                 kind: other.kind.name, name: other.target, remaining: search.stop?.remaining ?? .max,
-                generation: other.state.generation, rollout: search.stop?.rollout, isRestart: true))
+                generation: other.state.generation, rollout: search.stop?.rollout,
+                restartedTemplate: other.before?["template"]))
         for other in search.found {
             let effect: PlannedEffect = other.effect
             add(

@@ -189,7 +189,8 @@ extension EffectSearch {
 extension TargetChange {
     /// Whether a reloader has yet to restart the target for an earlier change of a ConfigMap.
     var awaitsRestart: Bool {
-        state.otherStops.contains { $0.isRestart && $0.isAbout(self) && $0.generation == state.generation }
+        guard let template = before?["template"] else { return false }
+        return state.otherStops.contains { $0.isAbout(self) && $0.restartedTemplate == template }
     }
 
     /// The change in the worst order with those that are not stored yet.

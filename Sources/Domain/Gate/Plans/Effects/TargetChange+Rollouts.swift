@@ -39,10 +39,11 @@ extension TargetChange {
         guard isStarted || isWider,
             var progress = RolloutProgress(
                 of: kind, after, status: status(withPods: present), replicas: replicas,
-                isStatusCurrent: state.isStatusCurrent && !changesTemplate)
+                isStatusCurrent: state.isStatusCurrent && !changesTemplate && !awaitsRestart)
         else { return nil }
+        let kept: Int = awaitsRestart ? 0 : podsWithNewTemplate
         // A Deployment also gives added replicas to its old ReplicaSets.
-        progress.outdated = min(progress.outdated, progress.existing - podsWithNewTemplate) + max(0, replicas - present)
+        progress.outdated = min(progress.outdated, progress.existing - kept) + max(0, replicas - present)
         progress.hasSlowPods = keepsOldPods
         return progress
     }
@@ -78,7 +79,7 @@ extension TargetChange {
 
     /// The status of a Deployment lacks the pods that its ReplicaSets are about to create, or have created a moment ago.
     private func status(withPods wanted: Int) -> JSONValue? {
-        let mayRollOut: Bool = changesTemplate || (!state.isStatusCurrent && state.generation != 1)
+        let mayRollOut: Bool = changesTemplate || awaitsRestart || (!state.isStatusCurrent && state.generation != 1)
         guard kind == .deployment, wanted > existingPods, mayRollOut else { return state.status }
         return state.status?.merging(patch: ["replicas": wanted.json])
     }
