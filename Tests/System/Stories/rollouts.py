@@ -402,6 +402,14 @@ class RolloutStory(Team):
             self.refused(lambda: self.agent.patch(item, {"spec": {"strategy": RECREATE}}), "its 2 ready pods")
         self.note = "the strategy has waited"
 
+    def unfinished_recreate(self):
+        """With a rolling update, the new pods would start beside those that are still terminating."""
+        item = self.server("chat", 6, grace=90)
+        with self.undisturbed():
+            self.admin.patch(item, {"spec": image(2) | {"strategy": RECREATE}}, media="strategic-merge-patch+json")
+            until("its pods are terminating", lambda: not self.status(item).get("replicas"))
+            self.waits(lambda: self.agent.patch(item, {"spec": {"strategy": {"type": "RollingUpdate"}}}))
+
     def restored_strategy(self):
         """The API server adds settings to a rolling update, which must go with it."""
         item = self.server("chat", 2, gpus=0)

@@ -152,7 +152,7 @@ final class WorkloadChange: Sendable {
         // Within the range of an autoscaler, more replicas raise nothing, but they still start pods.
         let startsPods: Bool =
             raises || change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? 0
-            || change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max
+            || change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max || change.leavesRecreate
         let neighbors: NamespaceWorkloads? =
             startsPods && present?.hasPods == true ? context.commitments.existing[request.namespace]?.workloads : nil
         surplusPods = neighbors?.surplusPods(

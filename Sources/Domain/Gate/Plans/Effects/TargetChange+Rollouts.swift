@@ -59,6 +59,12 @@ extension TargetChange {
             && (!old.replacesPods || new.unavailable > old.unavailable || new.partition < old.partition)
     }
 
+    /// Whether the new pods of a Deployment no longer wait until the old ones are gone.
+    var leavesRecreate: Bool {
+        operation != .delete && before?[path: "strategy", "type"] == "Recreate"
+            && after?[path: "strategy", "type"] != "Recreate"
+    }
+
     /// Whether it returns to a revision that still runs, with no more pods than the unfinished rollout can have anyway.
     var isUndoWithinRollout: Bool {
         guard changesTemplate, state.isStatusCurrent, let progress = widenedRollout, podsWithNewTemplate > 0,
