@@ -298,15 +298,17 @@ class ServiceStory(RepairStory):
         self.note = "only the person's later Ingress has held the Service"
 
     def promoted_canary(self):
-        """An agent may delete its canary, but not after a person has deleted the other workload of its Service."""
+        """An agent may delete its canaries, but not the last one after a person has deleted the release."""
         self.person.create(self.serve(app="chat"))
         stable = self.join(self.person, "Deployment", "stable")
-        first, second = (self.member("Deployment", name) for name in ("first", "second"))
-        for item in first, second:
+        names = "first", "second", "third"
+        first, second, third = (self.member("Deployment", name) for name in names)
+        for item in first, second, third:
             self.write(functools.partial(self.agent.create, item))
-        until("both run", lambda: self.ready_pods("first") and self.ready_pods("second"))
+        until("all run", lambda: all(map(self.ready_pods, names)))
         patiently(lambda: self.agent.delete(first))
         self.person.delete(stable)
         until("they are gone", lambda: not any(self.observer.existing(self.name, role) for role in ("stable", "first")))
-        self.refused(lambda: self.agent.delete(second), "leaves Service chat without")
+        refusals = self.refusals_among([functools.partial(self.agent.delete, item) for item in (second, third)])
+        require(len(refusals) == 1 and "leaves Service chat without" in refusals[0], refusals)
         self.note = "the Service has kept its ready pod"

@@ -23,7 +23,7 @@ package struct PodStop: Sendable, Hashable {
     /// The template that a reloader is about to replace, whatever other writes do to the rest of the spec.
     var restartedTemplate: JSONValue?
     /// Set if the change may yet be refused for this loss. It then counts only where it makes a verdict stricter.
-    var isOnlyForBudgets: Bool = false
+    var isTentative: Bool = false
     /// Set for a new Job, which stops nothing itself, but which no other run of its CronJob may overlap.
     var run: Run?
 
@@ -33,8 +33,8 @@ package struct PodStop: Sendable, Hashable {
         let earlierJobs: Set<String>
     }
 
-    var onlyForBudgets: PodStop {
-        PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isOnlyForBudgets: true)
+    var tentative: PodStop {
+        PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isTentative: true)
     }
 
     /// Only the pods that the change can start, which never make another change look harmless. Nil if there are none.

@@ -61,7 +61,7 @@ extension EffectSearch {
             cause: change.kind == .pod ? .deletion : .fewerReplicas, kind: change.kind, pods: pods,
             turnover: PodTurnover(stopping: pods, remaining: kept),
             baseline: PodTurnover(stopping: [], remaining: pods.count), replicas: kept)
-        stop = PodStop(loss, of: change)?.onlyForBudgets
+        stop = PodStop(loss, of: change)?.tentative
         for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
     }
 
@@ -94,7 +94,8 @@ extension EffectSearch {
         let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
         guard lost > 0 else { return }
         // The status of a budget lags behind a series of writes, so the pods are counted here.
-        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], forBudget: true).filter {
+        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true).filter
+        {
             selector.selects($0.labels)
         }
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
@@ -214,7 +215,7 @@ extension ChangeRequest {
     /// - Parameter recent: of other requests.
     /// - Returns: also the stops of its own changes, for other requests. If a change loses work, only limits count them,
     ///   because it waits for a person, and must not make another request look harmless. The requester's own work can go
-    ///   unasked, so budgets count it too.
+    ///   unasked, so budgets and Services count it too.
     package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
         request: ChangeRequest, stops: [PodStop]
     ) {
@@ -233,7 +234,7 @@ extension ChangeRequest {
             // The runs of one request follow each other, so they count only for other requests.
             stops += losses.isEmpty ? own + search.runs : own.compactMap(\.onlyForLimits)
             if !losses.isEmpty, losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
-                stops += own.map(\.onlyForBudgets)
+                stops += own.map(\.tentative)
             }
         }
         return (request, stops)

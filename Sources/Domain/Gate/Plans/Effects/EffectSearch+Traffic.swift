@@ -97,8 +97,9 @@ extension EffectSearch {
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: .all($0)) ?? []
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
-            let serving: [PodView] = pods(labelled: selector).filter(\.isServing)
-            guard !serving.isEmpty, serving.allSatisfy(isOfTarget) else { continue }
+            guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }),
+                pods(labelled: selector, withTentativeStops: true).filter(\.isServing).allSatisfy(isOfTarget)
+            else { continue }
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
             add(
                 EmptiedService(

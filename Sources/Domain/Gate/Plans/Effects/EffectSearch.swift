@@ -155,9 +155,9 @@ struct EffectSearch {
         return nil
     }
 
-    mutating func pods(labelled labels: [String: String] = [:], forBudget: Bool = false) -> [PodView] {
+    mutating func pods(labelled labels: [String: String] = [:], withTentativeStops: Bool = false) -> [PodView] {
         let listed: [PodView] = (answer(to: .pods(labels)) ?? []).map(PodView.init)
-        return change.state.otherStops.filter { !$0.isAbout(change) && (forBudget || !$0.isOnlyForBudgets) }.reduce(
+        return change.state.otherStops.filter { !$0.isAbout(change) && (withTentativeStops || !$0.isTentative) }.reduce(
             listed
         ) {
             $1.applied(to: $0, sparing: change.targetUID)
