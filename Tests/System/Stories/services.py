@@ -286,16 +286,35 @@ class ServiceStory(RepairStory):
     def routed_service(self):
         """An agent may delete its Service, but not after a person has routed traffic to it."""
         self.person.create(self.route("earlier"))
-        self.own_server("web")
         service = self.serve(role="web")
         patiently(lambda: self.agent.create(service))
+        web = self.own_server("web")
         self.pass_second()
         theirs = self.person.create(self.route("theirs"))
         self.refused(lambda: self.agent.delete(service), "a backend of Ingress earlier and theirs")
-        self.person.delete(theirs)
+        self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
+        self.refused(lambda: self.agent.patch(web, {"spec": {"replicas": 0}}), "leaves Service chat without")
         run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        self.person.delete(theirs)
         patiently(lambda: self.agent.delete(service))
-        self.note = "only the person's later Ingress has held the Service"
+        self.note = "only the person's later Ingress has held the Service and its workload"
+
+    def routed_task(self):
+        """The same for the rollback of a task."""
+        changes = map(change_of, (self.serve(role="web"), self.workload("Deployment", "web", 1, 0)))
+        message = self.roll_back(
+            *changes, meanwhile=lambda: (self.pass_second(), self.person.create(self.route("theirs")))
+        )
+        require("leaves Service chat without" in message and "a backend of Ingress theirs" in message, message)
+        require(self.observer.running(self.name, "web"), "the Service has no pod")
+        self.note = "the Service and its workload have stayed"
+
+    def routing_task(self):
+        """The Ingress of a task holds nothing against its own rollback."""
+        items = self.route("own"), self.serve(role="web"), self.workload("Deployment", "web", 1, 0)
+        message = self.roll_back(*map(change_of, items))
+        require("all changes were rolled back" in message, message)
+        self.note = "all three have gone"
 
     def promoted_canary(self):
         """An agent may delete its canaries, but not the last one after a person has deleted the release."""

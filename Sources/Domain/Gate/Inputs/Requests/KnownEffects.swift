@@ -30,11 +30,21 @@ struct EmptiedService: Sendable, Hashable {
     let isShared: Bool
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
+    /// The same for each Ingress that routes to it.
+    let routedAt: [Timestamp?]
+
+    /// Whether an Ingress can have been pointed at it after that time. Its traffic is then somebody else's, whoever owns it.
+    func isRouted(since start: Timestamp?) -> Bool {
+        routedAt.contains { time in
+            guard let start, let time else { return true }
+            return start < time
+        }
+    }
 
     /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
     func hasComeToDepend(since start: Timestamp?) -> Bool {
         guard !isShared, let start, let pointedAt else { return true }
-        return start < pointedAt
+        return start < pointedAt || isRouted(since: start)
     }
 
     var text: String { "leaves Service \(name) without a ready pod" }

@@ -4,12 +4,18 @@ import KubeCore
 
 /// Finds the workloads and the Ingresses that lose their traffic when a Service is deleted or pointed elsewhere.
 extension EffectSearch {
+    /// Those that route to a Service and will stay, each with the last time that its routes can have changed, if that is known.
+    mutating func ingresses(to service: String) -> [(object: JSONValue, changedAt: Timestamp?)] {
+        (answer(to: .ingresses) ?? []).filter {
+            $0.backendServices.contains(service) && $0[path: "metadata", "deletionTimestamp"] == nil
+                && !change.isRolledBack(with: $0)
+        }.map { ($0, FieldWriter.all(of: $0).filter { $0.owns(["spec"]) }.compactMap(\.time).max()) }
+    }
+
     /// Those that route to the target.
-    mutating func ingresses() -> [ServicePeer] {
-        (answer(to: .ingresses) ?? []).filter { $0.backendServices.contains(change.target) }.map { ingress in
-            let writers: [FieldWriter] = FieldWriter.all(of: ingress).filter { $0.owns(["spec"]) }
-            let isOriginal: Bool =
-                !writers.isEmpty && !writers.contains { $0.hasWritten(after: change.state.createdAt) }
+    mutating func ingressPeers() -> [ServicePeer] {
+        ingresses(to: change.target).map { ingress, changedAt in
+            let isOriginal: Bool = changedAt.flatMap { time in change.state.createdAt.map { time <= $0 } } == true
             return ServicePeer(related: RelatedObject(ingress, of: .ingress), isOriginal: isOriginal)
         }
     }

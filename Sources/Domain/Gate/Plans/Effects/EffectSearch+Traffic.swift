@@ -31,7 +31,7 @@ extension EffectSearch {
         if !lost.isEmpty {
             let isOutage: Bool =
                 lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
-            let ingresses: [ServicePeer] = isDeletion ? ingresses() : []
+            let ingresses: [ServicePeer] = isDeletion ? ingressPeers() : []
             let names: String = Self.list(ingresses.compactMap(\.related.object).map(Self.name))
             let rest: String =
                 isOutage
@@ -77,7 +77,7 @@ extension EffectSearch {
     }
 
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
-    /// at them since, or its other workloads have no ready pod left.
+    /// at them or an Ingress at it since, or its other workloads have no ready pod left.
     ///
     /// Only for a change that stops all pods of its target for good.
     mutating func searchEmptiedServices() {
@@ -100,12 +100,13 @@ extension EffectSearch {
             guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }),
                 pods(labelled: selector, withTentativeStops: true).filter(\.isServing).allSatisfy(isOfTarget)
             else { continue }
+            let routes: [Timestamp?] = ingresses(to: Self.name(of: service)).map(\.changedAt)
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
             add(
                 EmptiedService(
                     name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
                     isShared: isShared || isBroader,
-                    pointedAt: writers.compactMap(\.time).max()))
+                    pointedAt: writers.compactMap(\.time).max(), routedAt: routes))
         }
     }
 

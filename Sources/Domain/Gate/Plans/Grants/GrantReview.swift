@@ -126,7 +126,10 @@ struct GrantReview {
     /// The same question that `Revert` asks, with the objects of grants as further own work.
     private func isNeededByOthers(_ found: FoundEffect) -> Bool {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
-        if let service = found.service { return grant.status.objects[service.uid] == nil && !own.owns(service) }
+        if let service = found.service {
+            return service.isRouted(since: change.state.createdAt)
+                || (grant.status.objects[service.uid] == nil && !own.owns(service))
+        }
         if found.peers.contains(where: { isGranted($0.related).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
         return !found.isOwnWork && found.readers.contains { (isGranted($0) ?? own.isStillOwn($0)) != true }
     }

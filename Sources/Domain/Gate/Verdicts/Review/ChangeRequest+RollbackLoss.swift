@@ -15,12 +15,14 @@ extension ChangeRequest {
             kept.contains($0.name) && [.service, .deployment, .statefulSet, .daemonSet].contains($0.kind)
         }
         // The rollback takes these back too.
-        let budgets: Set<String> = Set(
-            plan.changes.filter { $0.kind.name == Neighbors.Query.budgets.kind.kind }.map(\.target))
+        let undone: [(Neighbors.Query, Set<String>)] = [Neighbors.Query.budgets, .ingresses].map { query in
+            (query, Set(plan.changes.filter { $0.kind.name == query.kind.kind }.map(\.target)))
+        }
         for var change in changes {
-            if case .found(let stored)? = change.state.neighbors.answers[.budgets] {
-                change.state.neighbors.answers[.budgets] = .found(
-                    stored.filter { !budgets.contains(EffectSearch.name(of: $0)) })
+            for (query, names) in undone {
+                guard case .found(let stored)? = change.state.neighbors.answers[query] else { continue }
+                change.state.neighbors.answers[query] = .found(
+                    stored.filter { !names.contains(EffectSearch.name(of: $0)) })
             }
             let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
             if planned.contains(where: change.deletesAddedKeys) {
@@ -35,7 +37,9 @@ extension ChangeRequest {
                 $0.kind == .service && ($0.uid == nil || $0.updates("/spec/selector"))
             }.map(\.target)
             let needy: EmptiedService? = search.emptiedServices.first {
-                !leaving.contains($0.name) && !own.owns($0) && (isIncomplete || $0.hasComeToDepend(since: start))
+                $0.isRouted(since: start)
+                    || (!leaving.contains($0.name) && !own.owns($0)
+                        && (isIncomplete || $0.hasComeToDepend(since: start)))
             }
             if let needy, !isGranted { return "its rollback \(needy.text)" }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
