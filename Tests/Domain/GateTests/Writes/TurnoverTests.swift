@@ -237,6 +237,21 @@ struct TurnoverTests {
         }
     }
 
+    @Test("a safer strategy that is not stored yet does not excuse the restart for a ConfigMap")
+    func unstoredStrategy() throws {
+        var live = try Live("Deployment", pods: ["old", "old"], ["strategy": ["type": "Recreate"]])
+        live.object["metadata"]?["annotations"] = ["configmap.reloader.stakater.com/reload": "web"]
+        live.world.neighbors?.append(live.object)
+        let (world, old) = (live.world, WriteWorld.object("ConfigMap", ["data": ["PORT": "1"]]))
+        let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
+        let patch = new.merging(patch: ["strategy": ["type": "RollingUpdate"]])
+        let edit = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": patch])))
+        let later = reload.addingUpStops(after: edit.addingUpStops(under: world.policies).stops, under: world.policies)
+        #expect(
+            [edit, later.request].map { Gate.assess($0, in: world.context).verdict.decision }
+                == [.allow, .requireApproval])
+    }
+
     @Test("an autoscaler's stop is over once its minimum is back at the replicas")
     func undone() throws {
         let live = try Live("StatefulSet", pods: ["old", "old", "old"])

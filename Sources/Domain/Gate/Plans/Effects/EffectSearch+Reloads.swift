@@ -17,10 +17,15 @@ extension EffectSearch {
     mutating func searchReloads() {
         guard change.mayCauseReloads else { return }
         for kind in Self.reloadedKinds { _ = answer(to: .all(kind)) }
-        for restart in change.reloads {
+        for var restart in change.reloads {
             // They can matter beside a concurrent write, which becomes known only after the neighbors were read.
             _ = answer(to: .budgets)
             let cause: String = "lets a reloader restart \(restart.kind.name) \(Self.list([restart.target]))"
+            let earlier: Int = found.count
+            searchWorkload(in: restart, causedBy: cause)
+            // The reloader can act before that write is stored, or after it.
+            guard found.count == earlier, let spec = change.state.otherStops.pendingSpec(of: restart) else { continue }
+            restart.after = spec.merging(patch: Self.reload)
             searchWorkload(in: restart, causedBy: cause)
         }
     }

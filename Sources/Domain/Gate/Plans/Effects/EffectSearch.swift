@@ -94,7 +94,6 @@ struct EffectSearch {
     mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
-        if let spec = change.state.otherStops.pendingSpec(of: other) { other.after = spec.merging(patch: Self.reload) }
         // Workloads that share a disruption budget restart at the same time.
         other.state.otherStops = (change.state.otherStops + restarts).filter { !$0.isAbout(other) }
         (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
