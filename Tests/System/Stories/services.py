@@ -299,8 +299,21 @@ class ServiceStory(RepairStory):
         patiently(lambda: self.agent.delete(service))
         self.note = "only the person's later Ingress has held the Service and its workload"
 
+    def routed_pair(self):
+        """Of two workloads behind a person's Ingress, one stays, also if both are deleted at the same time."""
+        patiently(lambda: self.agent.create(self.serve(app="chat")))
+        items = [self.member("Deployment", name) for name in ("first", "second")]
+        for item in items:
+            self.write(functools.partial(self.agent.create, item))
+        until("both run", lambda: self.ready_pods("first") and self.ready_pods("second"))
+        self.pass_second()
+        self.person.create(self.route("theirs"))
+        refusals = self.refusals_among([functools.partial(self.agent.delete, item) for item in items])
+        require(len(refusals) == 1 and "leaves Service chat without" in refusals[0], refusals)
+        self.note = "the Service has kept its ready pod"
+
     def routed_task(self):
-        """The same for the rollback of a task."""
+        """A person's Ingress also holds a Service and its workload against the rollback of a task."""
         changes = map(change_of, (self.serve(role="web"), self.workload("Deployment", "web", 1, 0)))
         message = self.roll_back(
             *changes, meanwhile=lambda: (self.pass_second(), self.person.create(self.route("theirs")))

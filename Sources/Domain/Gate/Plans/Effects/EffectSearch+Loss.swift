@@ -94,10 +94,8 @@ extension EffectSearch {
         let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
         guard lost > 0 else { return }
         // The status of a budget lags behind a series of writes, so the pods are counted here.
-        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true).filter
-        {
-            selector.selects($0.labels)
-        }
+        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true)
+            .filter { selector.selects($0.labels) }
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
         if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {

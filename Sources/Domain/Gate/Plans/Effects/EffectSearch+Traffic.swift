@@ -97,10 +97,11 @@ extension EffectSearch {
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: .all($0)) ?? []
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
-            guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }),
-                pods(labelled: selector, withTentativeStops: true).filter(\.isServing).allSatisfy(isOfTarget)
-            else { continue }
+            guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }) else { continue }
+            // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
             let routes: [Timestamp?] = ingresses(to: Self.name(of: service)).map(\.changedAt)
+            let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
+            guard serving.allSatisfy(isOfTarget) else { continue }
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
             add(
                 EmptiedService(
