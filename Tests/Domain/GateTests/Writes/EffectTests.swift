@@ -216,6 +216,8 @@ struct EffectTests {
             ("configmap.reloader.stakater.com/reload", "other, web", true),
             ("configmap.reloader.stakater.com/reload", "w.*", true),
             ("configmap.reloader.stakater.com/reload", "other", false),
+            ("configmap.reloader.stakater.com/reload", "conf-.*", false),
+            ("configmap.reloader.stakater.com/reload", "w(", true),
         ])
     func reloads(annotation: String, value: String, isRestarted: Bool) throws {
         let old = World.object("ConfigMap", ["data": ["PORT": "1"]])

@@ -1,3 +1,4 @@
+import CEL
 import InterlockAPI
 import JSON
 import KubeCore
@@ -65,10 +66,13 @@ extension TargetChange {
                 ["true", "t", "1"].contains(annotations[$0]?.lowercased())
             }
             let listed: [Substring] = annotations[prefix + "reload"]?.split { $0 == "," || $0 == " " } ?? []
-            // Reloader reads each entry as a regular expression, so one that is not a plain name may match.
-            return (isAutomatic && used().contains(target))
-                || listed.contains { $0 == target || $0.contains(where: "*+?[(|{\\^$".contains) }
+            return (isAutomatic && used().contains(target)) || listed.contains(where: isNamed)
         }
+    }
+
+    /// Reloader reads each entry as a regular expression. One that cannot be read here may match.
+    private func isNamed(by entry: Substring) -> Bool {
+        do { return try RegularExpression("^\(entry)$").matches(target) } catch { return true }
     }
 }
 
