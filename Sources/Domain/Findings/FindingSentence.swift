@@ -162,7 +162,7 @@ package struct FindingSentence: Sendable {
         case .grantSpent(let grant, let limit, let currency, let until):
             "the \(limit.text) \(currency) of grant \(grant) are spent or assumed to be, so you can start no more GPUs until \(until); request a new grant"
         case .surgeExceedsGrant(let grant, let found, let limit):
-            "deleted pods are replaced before they are gone, so grant \(grant) would have \(found) GPUs instead of at most \(limit)"
+            "pods are replaced before they are gone, so grant \(grant) would have \(found) GPUs instead of at most \(limit)"
         case .outsideOfGrant(let grant, let until):
             "until \(until), GPUs that grant \(grant) does not cover require approval, also if it was revoked or is spent"
         case .grantNotApplicable(let cause): "a grant does not cover this request: \(cause)"

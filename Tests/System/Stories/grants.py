@@ -136,6 +136,19 @@ class GrantStory(EndStory):
             patiently(lambda item=item: self.agent.delete(item))
         self.note = "only the agent's own work has gone unasked"
 
+    def granted_reload(self):
+        """The rollout that a reloader starts needs room in the grant, as that for a new image does."""
+        self.begin(gpus=3)
+        settings, item = make("ConfigMap", "app", self.name, data={"a": "1"}), self.workload("Deployment")
+        item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "app"
+        self.passes(settings)
+        self.write(lambda: self.agent.create(item))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        patiently(lambda: self.agent.patch(settings, {"data": {"a": "2"}}))
+        self.passes(self.named("Job", "job"))
+        self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "would have 4 GPUs")
+        self.note = "only the restart without room has waited"
+
     def pending_rollout(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         self.begin(gpus=4)
