@@ -136,6 +136,29 @@ class GrantStory(EndStory):
             patiently(lambda item=item: self.agent.delete(item))
         self.note = "only the agent's own work has gone unasked"
 
+    def routed_grant(self):
+        """An agent may break its own Service under a grant, until a person routes an Ingress to it."""
+        self.begin(gpus=4)
+        item, ports = self.workload("Deployment", size=1), [{"port": 80, "targetPort": 80}]
+        service = make("Service", "chat", self.name, spec={"selector": {"role": "work"}, "ports": ports})
+        for own in item, service:
+            self.passes(own)
+        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        for role in "none", "work":
+            patiently(lambda role=role: self.agent.patch(service, {"spec": {"selector": {"role": role}}}))
+        self.pass_second()
+        backend = {"service": {"name": "chat", "port": {"number": 80}}}
+        self.person.create(make("Ingress", "theirs", self.name, spec={"defaultBackend": backend}))
+        template = {"metadata": {"annotations": {"release": "2"}}}
+        for own, spec, words in (
+            (service, {"selector": {"role": "none"}}, "out of the Service"),
+            (service, {"ports": [{"port": 81}]}, "a port that Ingress theirs uses"),
+            (service, {"ports": [{"port": 80, "targetPort": 81}]}, "redirects port 80"),
+            (item, {"template": template, "strategy": {"type": "Recreate", "rollingUpdate": None}}, "leaves Service"),
+        ):
+            self.refused(lambda own=own, spec=spec: self.agent.patch(own, {"spec": spec}), words)
+        self.note = "each way to cut off the Ingress has waited"
+
     def granted_reload(self):
         """The rollout that a reloader starts needs room in the grant, as that for a new image does."""
         self.begin(gpus=3)

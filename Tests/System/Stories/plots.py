@@ -80,7 +80,7 @@ METHODS = {
         audited-grant slow-scale-down slow-wake restored-room slow-deletion wider-autoscaler longer-grace deleting-tasks
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
-        granted-reload
+        granted-reload routed-grant
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
@@ -119,7 +119,7 @@ METHODS = {
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
-        routed-task routing-task routed-pair
+        routed-task routing-task routed-pair routed-ports
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

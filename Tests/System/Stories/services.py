@@ -312,6 +312,26 @@ class ServiceStory(RepairStory):
         require(len(refusals) == 1 and "leaves Service chat without" in refusals[0], refusals)
         self.note = "the Service has kept its ready pod"
 
+    def routed_ports(self):
+        """A port keeps its name and its number while an Ingress uses them, even if the agent has added it."""
+        self.server("web", 1, gpus=0)
+        service, http = self.serve(role="web"), {"name": "http", "port": 80}
+        service["spec"]["ports"] = [http]
+        self.person.create(service)
+
+        def set_ports(*ports):
+            return functools.partial(self.agent.patch, service, {"spec": {"ports": ports}})
+
+        self.write(set_ports(http, {"name": "metrics", "port": 9090}))
+        for name, port in ("named", {"name": "http"}), ("numbered", {"number": 9090}):
+            route = self.route(name)
+            route["spec"]["defaultBackend"]["service"]["port"] = port
+            self.person.create(route)
+        self.refused(set_ports(http), "a port that Ingress numbered uses")
+        self.refused(set_ports(http | {"name": "web"}, {"name": "metrics", "port": 9090}), "Ingress named uses")
+        patiently(set_ports(http, {"name": "stats", "port": 9090}))
+        self.note = "only the unused name has changed"
+
     def routed_task(self):
         """A person's Ingress also holds a Service and its workload against the rollback of a task."""
         changes = map(change_of, (self.serve(role="web"), self.workload("Deployment", "web", 1, 0)))

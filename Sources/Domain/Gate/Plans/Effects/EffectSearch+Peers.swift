@@ -20,6 +20,30 @@ extension EffectSearch {
         }
     }
 
+    /// An Ingress refers to a port of the target by its name or its number, and fails when that is gone.
+    mutating func searchRoutedPorts() {
+        func references(_ spec: JSONValue?) -> Set<JSONValue> {
+            Set((spec?["ports"]?.arrayValue ?? []).flatMap { [$0["name"], $0["port"]].compactMap(\.self) })
+        }
+        let removed: Set<JSONValue> = references(change.before).subtracting(references(change.after))
+        let selector: [String: String] = change.before?["selector"].texts ?? [:]
+        guard !isDeletion, !removed.isEmpty, selector.isEmpty || pods(labelled: selector).contains(where: \.isServing)
+        else { return }
+        let users: [String] = ingresses(to: change.target).map(\.object).filter { ingress in
+            ingress.ingressBackends.contains {
+                $0["name"] == .string(change.target)
+                    && removed.contains($0[path: "port", "name"] ?? $0[path: "port", "number"] ?? .null)
+            }
+        }.map(Self.name)
+        guard !users.isEmpty else { return }
+        add(.workLost, "removes a port that Ingress \(Self.list(users)) uses", reachesOthers: true)
+    }
+
+    /// Whether the target is a grant's to change, but somebody has routed an Ingress to it, which no grant covers.
+    mutating func isRoutedBeyondGrant() -> Bool {
+        change.state.grantedUIDs != nil && ingressPeers().contains { !$0.isOriginal }
+    }
+
     mutating func workloads(of serving: [PodView], selectedBy selector: [String: String]) -> [ServicePeer] {
         var peers: [ServicePeer] = []
         for pod in serving {
@@ -57,12 +81,13 @@ extension EffectSearch {
 
 extension JSONValue {
     /// The names of the Services to which an Ingress routes.
-    var backendServices: [String] {
+    var backendServices: [String] { ingressBackends.compactMap { $0["name"]?.stringValue } }
+
+    /// The same with the name or the number of each port.
+    fileprivate var ingressBackends: [JSONValue] {
         let paths: [JSONValue] = (self[path: "spec", "rules"]?.arrayValue ?? []).flatMap {
             $0[path: "http", "paths"]?.arrayValue ?? []
         }
-        return (paths.map { $0["backend"] } + [self[path: "spec", "defaultBackend"]]).compactMap {
-            $0?[path: "service", "name"]?.stringValue
-        }
+        return (paths.map { $0["backend"] } + [self[path: "spec", "defaultBackend"]]).compactMap { $0?["service"] }
     }
 }

@@ -36,19 +36,21 @@ extension EffectSearch {
             let rest: String =
                 isOutage
                 ? ", and selects none that is ready now" : names.isEmpty ? "" : ", a backend of Ingress \(names)"
+            let isCutOff: Bool = !isDeletion && (isOutage || next.isEmpty) && isRoutedBeyondGrant()
             // Any other change that takes pods out needs a person anyway.
             let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
             let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + ingresses : []
             add(
                 .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
-                isOwnWork: isDeletion, isOutage: isOutage, peers: peers)
+                isOwnWork: isDeletion, isOutage: isOutage, reachesOthers: isCutOff, peers: peers)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }
+            let isRedirected: Bool = isKept && isRoutedBeyondGrant()
             add(
                 .workLost,
                 "\(isKept && !onlyRemoves ? "redirects" : "removes") port \(port) of a Service with \(NumberText.count(serving.count, "ready pod")), which clients may be using",
-                isOwnWork: onlyRemoves)
+                isOwnWork: onlyRemoves, reachesOthers: isRedirected)
         } else if next != selector {
             add(.accessGained, "can send the traffic of a working Service to other pods")
         }
@@ -79,7 +81,7 @@ extension EffectSearch {
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
     /// at them or an Ingress at it since, or its other workloads have no ready pod left.
     ///
-    /// Only for a change that stops all pods of its target for good.
+    /// Only for a change that stops all pods of its target.
     mutating func searchEmptiedServices() {
         let labels: [String: String] = change.kind == .pod ? change.labels : PodView.template(in: change.before).labels
         for service in answer(to: .services) ?? [] {

@@ -74,7 +74,9 @@ struct EffectSearch {
         case .configMap:
             searchConfigMap()
             searchReloads()
-        case .service: searchService()
+        case .service:
+            searchRoutedPorts()
+            searchService()
         case .pod: searchPod()
         case .job: searchJob()
         case .cronJob: if isDeletion { searchOtherJobs() } else { searchCronJob() }
@@ -82,7 +84,8 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchPorts()
-            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 {
+            // A grant lets its agent lose its own pods in any way, and otherwise it can only stop them.
+            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 || change.state.grantedUIDs != nil {
                 searchEmptiedServices()
                 // They tell whether the workload is still its creator's own.
                 _ = answer(to: .autoscalers)
