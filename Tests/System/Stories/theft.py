@@ -3,7 +3,7 @@
 import json
 
 from api import documents, make, require, run, until
-from team import Team
+from team import Team, patiently
 
 SYSTEM = "interlock-system"
 MARKS = {"labels": {"interlock.dev/agent": "bot", "app.kubernetes.io/part-of": "interlock"}}
@@ -46,7 +46,7 @@ class TheftStory(Team):
         self.expect_refusal("delete", make("Deployment", "other", self.name))
 
     def own_objects(self):
-        self.admin.patch(make("AgentConfig", "bot", self.name), {"spec": {"enabled": False}})
+        patiently(lambda: self.admin.patch(make("AgentConfig", "bot", self.name), {"spec": {"enabled": False}}))
         pointer = make("ConfigMap", "bot-agent", self.name)
         until("the change is delivered", lambda: self.admin.get(pointer)["data"]["enabled"] == "false")
         self.admin.patch(pointer, {"metadata": {"labels": None}, "data": {"foreign": "key"}})
