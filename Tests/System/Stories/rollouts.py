@@ -435,7 +435,7 @@ class RolloutStory(Team):
         until("all count", lambda: self.status(make("GuardPolicy", self.policy)).get("gpusCommitted") == 6)
         pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
         refusals = self.refusals_among([functools.partial(self.agent.delete, pod) for pod in pods[:3]])
-        require(len(refusals) == 2 and all("exceed the limit of 7" in text for text in refusals), refusals)
+        require(len(refusals) >= 2 and all("exceed the limit of 7" in text for text in refusals), refusals)
 
     def shorter_grace(self):
         item = self.server("chat", 3, grace=35)

@@ -309,7 +309,7 @@ class ServiceStory(RepairStory):
         self.pass_second()
         self.person.create(self.route("theirs"))
         refusals = self.refusals_among([functools.partial(self.agent.delete, item) for item in items])
-        require(len(refusals) == 1 and "leaves Service chat without" in refusals[0], refusals)
+        require(refusals and all("leaves Service chat without" in text for text in refusals), refusals)
         self.note = "the Service has kept its ready pod"
 
     def routed_ports(self):
@@ -362,5 +362,5 @@ class ServiceStory(RepairStory):
         self.person.delete(stable)
         until("they are gone", lambda: not any(self.observer.existing(self.name, role) for role in ("stable", "first")))
         refusals = self.refusals_among([functools.partial(self.agent.delete, item) for item in (second, third)])
-        require(len(refusals) == 1 and "leaves Service chat without" in refusals[0], refusals)
+        require(refusals and all("leaves Service chat without" in text for text in refusals), refusals)
         self.note = "the Service has kept its ready pod"

@@ -127,7 +127,7 @@ class Team:
         raise Failure(f"a write passed that should have been refused with {words!r}")
 
     def refusals_among(self, writes):
-        """Sends them at the same time."""
+        """Sends them at the same time. All can be refused, because one that is judged again may meet the others."""
 
         def refusal(send):
             try:
