@@ -292,6 +292,18 @@ class RolloutStory(Team):
         self.admin.create(self.scaler_of("chat", 1))
         self.refused(lambda: self.agent.create(item), "requires 2 at the minimum of its autoscaler")
 
+    def late_shortage(self):
+        """Pods can become ready before an autoscaler applies its maximum."""
+        item = self.workload("Deployment", "chat", 3, gpus=0)
+        item["spec"]["template"]["spec"]["schedulerName"] = "later"
+        self.admin.create(item)
+        spec = {"minAvailable": 3, "selector": item["spec"]["selector"]}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+        until("its pods exist", lambda: self.status(item).get("replicas") == 3)
+        self.refused(lambda: self.agent.create(self.scaler_of("chat", 2)), "chat requires 3")
+        patiently(lambda: self.agent.create(self.scaler_of("chat", 4, least=3)))
+        self.note = "the budget held"
+
     def pending_surge(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         item = self.workload("Deployment", "chat", 5)

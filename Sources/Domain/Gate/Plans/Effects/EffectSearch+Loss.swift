@@ -87,7 +87,7 @@ extension EffectSearch {
         return "\(loss.isCertain ? "interrupts" : "can interrupt") a run on \(loss.ready) pods with GPUs"
     }
 
-    private mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?) {
+    mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?) {
         let selector: JSONValue? = budget[path: "spec", "selector"]
         let stopped: Int = loss.turnover.stopped.count { selector.selects($0.labels) }
         let isLeft: Bool = newLabels.map(selector.selects) == false

@@ -159,6 +159,7 @@ extension EffectSearch {
                 kind: change.kind.name, name: change.target, remaining: .max, spec: change.after,
                 generation: change.state.generation, rollout: change.widenedRollout)
         }
+        defer { if found.isEmpty { searchLateShortage(of: live) } }
         guard live.ready > 0 else { return searchLateScaleDown(of: live) }
         let earlier: Int = found.count
         let range: ClosedRange<Int>? = live.hasOutdated ? autoscaledRange() : nil
@@ -184,6 +185,16 @@ extension EffectSearch {
             change.through == nil ? (written, autoscaledRange()?.upperBound) : (live.replicas, written)
         guard let size, let most, size > most else { return }
         add(.workLost, "can lose its first ready pods, because it has more replicas than its autoscaler allows")
+    }
+
+    /// An autoscaler applies a lower maximum only after some seconds, when the pods that it removes can have become ready.
+    private mutating func searchLateShortage(of live: LivePods) {
+        guard change.through != nil, live.ready < live.replicas,
+            var loss = losses(of: LivePods(ready: min(live.replicas, 1 << 12), of: change), under: nil).first,
+            loss.turnover.remaining < loss.baseline.remaining
+        else { return }
+        loss.isCertain = false
+        for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
     }
 
     /// The size and the price of a change are those of its template, but a paused or partitioned rollout keeps adding earlier ones.
