@@ -53,7 +53,7 @@ struct LaggingWatchTests {
         world.set(WorkloadID(World.deployment, "single"), single.before)
         #expect(world.request(single) == .allow)
         let first = WorkloadWorld.request([chat], task: "first")
-        single.state.otherStops = first.addingUpStops(under: world.context.policies).stops
+        single.state.otherTransitions = first.addingUpTransitions(under: world.context.policies).transitions
         #expect(world.request(single) == .requireApproval)
     }
 
@@ -65,8 +65,8 @@ struct LaggingWatchTests {
         var (seen, request) = (chat, single)
         seen.before = seen.after
         seen.state.status = Self.status(generation: first.generation, pods: first.pods, updated: first.updated)
-        request.state.otherStops = [
-            PodStop(kind: "Deployment", name: "chat", generation: 1, rollout: chat.widenedRollout)
+        request.state.otherTransitions = [
+            PodTransition(kind: "Deployment", name: "chat", generation: 1, rollout: chat.widenedRollout)
         ]
         for (new, other) in Seen.allCases.flatMap({ new in Seen.allCases.map { (new, $0) } }) {
             for (newPods, otherPods) in [(0, 0), (0, 1), (1, 0), (1, 1)] {

@@ -188,8 +188,10 @@ struct EffectTests {
         var both = first
         both.changes += second.changes
         both.changes[1].name = "second"
-        let later = second.addingUpStops(after: first.addingUpStops(under: world.policies).stops, under: world.policies)
-            .request
+        let later = second.addingUpTransitions(
+            after: first.addingUpTransitions(under: world.policies).transitions, under: world.policies
+        )
+        .request
         #expect(
             [second, both, later].map { Gate.assess($0, in: world.context).verdict.decision } == [
                 .allow, .requireApproval, .requireApproval,

@@ -177,8 +177,8 @@ struct TurnoverTests {
         let rollout = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": new])))
         for other in [live.autoscaling(1, 1), world.request(ObjectWrite(deleting: pod))] {
             for (first, second) in [(rollout, other), (other, rollout)] {
-                let later = second.addingUpStops(
-                    after: first.addingUpStops(under: world.policies).stops, under: world.policies
+                let later = second.addingUpTransitions(
+                    after: first.addingUpTransitions(under: world.policies).transitions, under: world.policies
                 ).request
                 #expect(
                     [first, later].map { Gate.assess($0, in: world.context).verdict.decision } == [
@@ -210,7 +210,8 @@ struct TurnoverTests {
         let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
         let scale = world.request(
             ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": ["replicas": replicas.json]])))
-        let later = scale.addingUpStops(after: reload.addingUpStops(under: world.policies).stops, under: world.policies)
+        let later = scale.addingUpTransitions(
+            after: reload.addingUpTransitions(under: world.policies).transitions, under: world.policies)
         #expect(
             [scale, later.request].map { Gate.assess($0, in: world.context).verdict.decision }
                 == [.allow, replicas == 1 ? .requireApproval : .allow])
@@ -231,8 +232,8 @@ struct TurnoverTests {
         let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
         let edit = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": patch])))
         for (first, second) in [(reload, edit), (edit, reload)] {
-            let stops = first.addingUpStops(under: world.policies).stops
-            let later = second.addingUpStops(after: stops, under: world.policies).request
+            let stops = first.addingUpTransitions(under: world.policies).transitions
+            let later = second.addingUpTransitions(after: stops, under: world.policies).request
             #expect([first, later].map { Gate.assess($0, in: world.context).verdict.decision } == [.allow, expected])
         }
     }
@@ -246,7 +247,8 @@ struct TurnoverTests {
         let reload = world.request(ObjectWrite(from: old, to: old.merging(patch: ["data": ["PORT": "2"]])))
         let patch = new.merging(patch: ["strategy": ["type": "RollingUpdate"]])
         let edit = world.request(ObjectWrite(from: live.object, to: live.object.merging(patch: ["spec": patch])))
-        let later = reload.addingUpStops(after: edit.addingUpStops(under: world.policies).stops, under: world.policies)
+        let later = reload.addingUpTransitions(
+            after: edit.addingUpTransitions(under: world.policies).transitions, under: world.policies)
         #expect(
             [edit, later.request].map { Gate.assess($0, in: world.context).verdict.decision }
                 == [.allow, .requireApproval])
@@ -255,7 +257,8 @@ struct TurnoverTests {
     @Test("an autoscaler's stop is over once its minimum is back at the replicas")
     func undone() throws {
         let live = try Live("StatefulSet", pods: ["old", "old", "old"])
-        let stop = try #require(live.autoscaling(1, 3).addingUpStops(under: live.world.policies).stops.first)
+        let stop = try #require(
+            live.autoscaling(1, 3).addingUpTransitions(under: live.world.policies).transitions.first)
         #expect([2, 3].map { live.autoscaling($0, 3).changes.contains(where: stop.isUndone) } == [false, true])
     }
 

@@ -41,7 +41,7 @@ package struct WorkloadState: Sendable, Hashable {
 
     package var neighbors: Neighbors = Neighbors()
     /// Of the earlier changes of its request, and of other requests of the last moments.
-    var otherStops: [PodStop] = []
+    var otherTransitions: [PodTransition] = []
     /// For a recorded change, instead of its status and its neighbors.
     var knownEffects: KnownEffects?
     /// For a hook: the effects of deleting the earlier one with its name, which Helm does first.

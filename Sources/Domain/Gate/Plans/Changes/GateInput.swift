@@ -29,7 +29,7 @@ package final class GateInput: Sendable {
     init(_ request: ChangeRequest, in context: GateContext, hasTotals: Bool = true, asked: ChangeRequest? = nil) {
         self.asked = asked ?? request
         let whole: ChangeRequest =
-            request.changes.count > 1 ? request.addingUpStops(under: context.policies).request : request
+            request.changes.count > 1 ? request.addingUpTransitions(under: context.policies).request : request
         let request: ChangeRequest = whole.withLeases(in: context)
         self.request = request
         self.context = context

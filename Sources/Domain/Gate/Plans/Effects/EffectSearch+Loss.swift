@@ -32,7 +32,7 @@ struct PodLoss {
 /// The one check for all of them, so that the same loss gets the same verdict.
 extension EffectSearch {
     mutating func judge(_ loss: PodLoss) {
-        stop = PodStop(loss, of: change) ?? stop
+        transition = PodTransition(loss, of: change) ?? transition
         if let text = outage(in: loss) {
             add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
@@ -61,7 +61,7 @@ extension EffectSearch {
             cause: change.kind == .pod ? .deletion : .fewerReplicas, kind: change.kind, pods: pods,
             turnover: PodTurnover(stopping: pods, remaining: kept),
             baseline: PodTurnover(stopping: [], remaining: pods.count), replicas: kept)
-        stop = PodStop(loss, of: change)?.tentative
+        transition = PodTransition(loss, of: change)?.tentative
         for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
     }
 
@@ -100,8 +100,9 @@ extension EffectSearch {
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
         if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
             for scaler in autoscalers() {
-                others = PodStop(kind: scaler.kind, name: scaler.name, remaining: scaler.range.lowerBound).applied(
-                    to: others, sparing: nil)
+                others = PodTransition(kind: scaler.kind, name: scaler.name, remaining: scaler.range.lowerBound)
+                    .applied(
+                        to: others, sparing: nil)
             }
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
@@ -110,7 +111,8 @@ extension EffectSearch {
         let left: Int = others.count(where: \.isReady) + own - lost - future.stops
         // The status does not show a scale-down immediately.
         let isOutdated: Bool =
-            loss.replicas != nil && change.state.otherStops.contains { $0.spec?["replicas"].podCount == $0.remaining }
+            loss.replicas != nil
+            && change.state.otherTransitions.contains { $0.spec?["replicas"].podCount == $0.remaining }
         var reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
         // Kubernetes reports no size for a DaemonSet, which replaces a deleted pod only when that is gone.
         if loss.kind == .daemonSet, loss.cause == .deletion, let owner = selected.first(where: isOfTarget)?.workload {
@@ -189,7 +191,7 @@ extension PlannedEffect {
     static func shortage(_ left: Int) -> String { "\(NumberText.count(left, "ready pod")) where PodDisruptionBudget" }
 }
 
-extension PodStop {
+extension PodTransition {
     /// Nil if the change stops no pod, and starts no rollout.
     fileprivate init?(_ loss: PodLoss, of change: TargetChange) {
         let leavesFewer: Bool = loss.turnover.remaining < loss.baseline.remaining
@@ -208,33 +210,33 @@ extension PodStop {
 }
 
 extension ChangeRequest {
-    /// The request with each change knowing which pods the ones before it stop, so that their losses add up.
+    /// The request with each change knowing what the ones before it do to pods, so that their losses add up.
     ///
     /// - Parameter recent: of other requests.
-    /// - Returns: also the stops of its own changes, for other requests. If a change loses work, only limits count them,
+    /// - Returns: also the transitions of its own changes, for other requests. If a change loses work, only limits count them,
     ///   because it waits for a person, and must not make another request look harmless. The requester's own work can go
     ///   unasked, so budgets and Services count it too.
-    package func addingUpStops(after recent: [PodStop] = [], under policies: PolicySet) -> (
-        request: ChangeRequest, stops: [PodStop]
+    package func addingUpTransitions(after recent: [PodTransition] = [], under policies: PolicySet) -> (
+        request: ChangeRequest, transitions: [PodTransition]
     ) {
-        var (request, stops): (ChangeRequest, [PodStop]) = (self, [])
+        var (request, transitions): (ChangeRequest, [PodTransition]) = (self, [])
         // One approval covers the whole request, so within it, a change that loses work counts too.
-        var earlier: [PodStop] = recent
+        var earlier: [PodTransition] = recent
         for (index, change) in changes.enumerated() {
             guard change.kind.isReloadable || policies.workloadKinds.mayRunPods(change.kind) else { continue }
             earlier.removeAll { $0.run != nil && $0.isUndone(by: change) }
-            request.changes[index].state.otherStops = (change.state.otherStops + earlier).withoutRepetition
+            request.changes[index].state.otherTransitions = (change.state.otherTransitions + earlier).withoutRepetition
             guard change.kind.isReloadable || change.state.status != nil || change.isBesideCronJobs else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
-            let own: [PodStop] = search.restarts + [search.stop].compactMap(\.self)
+            let own: [PodTransition] = search.restarts + [search.transition].compactMap(\.self)
             earlier += own
             let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
             // The runs of one request follow each other, so they count only for other requests.
-            stops += losses.isEmpty ? own + search.runs : own.compactMap(\.onlyForLimits)
+            transitions += losses.isEmpty ? own + search.runs : own.compactMap(\.onlyForLimits)
             if !losses.isEmpty, losses.allSatisfy({ $0.isOwnWork || $0.service != nil }) {
-                stops += own.map(\.tentative)
+                transitions += own.map(\.tentative)
             }
         }
-        return (request, stops)
+        return (request, transitions)
     }
 }

@@ -25,7 +25,9 @@ extension EffectSearch {
             let earlier: Int = found.count
             searchWorkload(in: restart, causedBy: cause)
             // The reloader can act before that write is stored, or after it.
-            guard found.count == earlier, let spec = change.state.otherStops.pendingSpec(of: restart) else { continue }
+            guard found.count == earlier, let spec = change.state.otherTransitions.pendingSpec(of: restart) else {
+                continue
+            }
             restart.after = spec.merging(patch: Self.reload)
             searchWorkload(in: restart, causedBy: cause)
         }

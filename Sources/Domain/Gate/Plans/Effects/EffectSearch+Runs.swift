@@ -25,16 +25,16 @@ extension EffectSearch {
                 add(.workLost, "can overlap with a just requested run \(rest)")
             } else if change.direct == nil || !jobs.contains(where: { Self.name(of: $0) == change.target }) {
                 // Otherwise, the API server will refuse the name.
-                let run = PodStop.Run(cronJobUID: cronJob.objectUID, earlierJobs: Set(jobs.map(\.objectUID)))
-                runs.append(PodStop(kind: change.kind.name, name: change.target, remaining: .max, run: run))
+                let run = PodTransition.Run(cronJobUID: cronJob.objectUID, earlierJobs: Set(jobs.map(\.objectUID)))
+                runs.append(PodTransition(kind: change.kind.name, name: change.target, remaining: .max, run: run))
             }
         }
     }
 
     /// Whether another request has started one that the list does not show yet. A write with the same name only repeats it.
     private func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
-        change.state.otherStops.contains { stop in
-            guard let run = stop.run, change.direct == nil || !stop.isAbout(change) else { return false }
+        change.state.otherTransitions.contains { transition in
+            guard let run = transition.run, change.direct == nil || !transition.isAbout(change) else { return false }
             return run.cronJobUID == cronJob.objectUID && run.earlierJobs.isSuperset(of: listed.map(\.objectUID))
         }
     }

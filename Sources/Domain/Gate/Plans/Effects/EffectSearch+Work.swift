@@ -155,7 +155,7 @@ extension EffectSearch {
         searchLargerPods(among: live.pods)
         // Also if it stops no ready pod, its rollout takes room, and its strategy applies to a concurrent restart.
         if change.through == nil, change.widenedRollout != nil || change.loosensRollout {
-            stop = PodStop(
+            transition = PodTransition(
                 kind: change.kind.name, name: change.target, remaining: .max, spec: change.after,
                 generation: change.state.generation, rollout: change.widenedRollout)
         }
@@ -232,7 +232,7 @@ extension EffectSearch {
 
     private mutating func autoscaledRange() -> ClosedRange<Int>? {
         guard change.through == nil, !isDeletion, change.after?["replicas"] != nil else { return nil }
-        if let range = change.state.otherStops.last(where: { $0.isAbout(change) && $0.range != nil })?.range {
+        if let range = change.state.otherTransitions.last(where: { $0.isAbout(change) && $0.range != nil })?.range {
             return range
         }
         let all = autoscalers()

@@ -20,11 +20,11 @@ struct EffectSearch {
     var runObstacle: String?
     private(set) var emptiedServices: [EmptiedService] = []
     /// What other changes must know about this one.
-    var stop: PodStop?
+    var transition: PodTransition?
     /// The same for the workloads that a reloader restarts because of it.
-    private(set) var restarts: [PodStop] = []
+    private(set) var restarts: [PodTransition] = []
     /// The same for a run of CronJobs that allow no other beside it.
-    var runs: [PodStop] = []
+    var runs: [PodTransition] = []
 
     var change: TargetChange { decoded.change }
     var isDeletion: Bool { change.operation == .delete }
@@ -52,7 +52,9 @@ struct EffectSearch {
             searchOverlap()
         }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
-        if !unasked.isEmpty, !change.state.otherStops.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty {
+        if !unasked.isEmpty, !change.state.otherTransitions.isEmpty, !change.state.neighbors.answers.isEmpty,
+            found.isEmpty
+        {
             add(.unknown, "has unknown effects together with another write that stops pods")
         }
         if policies.allows(.repair, on: change.kind), change.through == nil, !isDeletion { repair = searchRepair() }
@@ -98,15 +100,15 @@ struct EffectSearch {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
         // Workloads that share a disruption budget restart at the same time.
-        other.state.otherStops = (change.state.otherStops + restarts).filter { !$0.isAbout(other) }
-        (search.decoded, search.found, search.stop) = (DecodedChange(other), [], nil)
+        other.state.otherTransitions = (change.state.otherTransitions + restarts).filter { !$0.isAbout(other) }
+        (search.decoded, search.found, search.transition) = (DecodedChange(other), [], nil)
         search.searchWorkload()
         search.searchDependents()
         unasked = search.unasked
         restarts.append(
-            PodStop(
-                kind: other.kind.name, name: other.target, remaining: search.stop?.remaining ?? .max,
-                generation: other.state.generation, rollout: search.stop?.rollout,
+            PodTransition(
+                kind: other.kind.name, name: other.target, remaining: search.transition?.remaining ?? .max,
+                generation: other.state.generation, rollout: search.transition?.rollout,
                 restartedTemplate: other.before?["template"]))
         for other in search.found {
             let effect: PlannedEffect = other.effect
@@ -159,11 +161,12 @@ struct EffectSearch {
 
     mutating func pods(labelled labels: [String: String] = [:], withTentativeStops: Bool = false) -> [PodView] {
         let listed: [PodView] = (answer(to: .pods(labels)) ?? []).map(PodView.init)
-        return change.state.otherStops.filter { !$0.isAbout(change) && (withTentativeStops || !$0.isTentative) }.reduce(
-            listed
-        ) {
-            $1.applied(to: $0, sparing: change.targetUID)
-        }
+        return change.state.otherTransitions.filter { !$0.isAbout(change) && (withTentativeStops || !$0.isTentative) }
+            .reduce(
+                listed
+            ) {
+                $1.applied(to: $0, sparing: change.targetUID)
+            }
     }
 
     /// `a, b and 3 more`. Agents choose the names, so any that could pass for a part of the sentence is left out.

@@ -156,7 +156,7 @@ extension EffectSearch {
     ///
     /// - Parameter isRestarted: whether a reloader restarts the workload too.
     mutating func livePods(isRestarted: Bool = false) -> LivePods? {
-        var change: TargetChange = change.besideOtherStops
+        var change: TargetChange = change.besideOtherTransitions
         if isRestarted { change.after = change.after?.merging(patch: Self.reload) }
         guard let status = change.state.status else { return nil }
         let ready: Int = (status["readyReplicas"] ?? status["numberReady"]).podCount ?? 0
@@ -190,15 +190,16 @@ extension TargetChange {
     /// Whether a reloader has yet to restart the target for an earlier change of a ConfigMap.
     var awaitsRestart: Bool {
         guard let template = before?["template"] else { return false }
-        return state.otherStops.contains { $0.isAbout(self) && $0.restartedTemplate == template }
+        return state.otherTransitions.contains { $0.isAbout(self) && $0.restartedTemplate == template }
     }
 
     /// The change in the worst order with those that are not stored yet.
-    fileprivate var besideOtherStops: TargetChange {
+    fileprivate var besideOtherTransitions: TargetChange {
         var change: TargetChange = self
-        if through != nil, let spec = state.otherStops.pendingSpec(of: self) { change.after = spec }
+        if through != nil, let spec = state.otherTransitions.pendingSpec(of: self) { change.after = spec }
         // The rollout of a StatefulSet does not wait for a pod whose deletion comes a moment later.
-        if kind == .statefulSet, state.otherStops.contains(where: { $0.uid != nil && $0.name.hasPrefix(target + "-") })
+        if kind == .statefulSet,
+            state.otherTransitions.contains(where: { $0.uid != nil && $0.name.hasPrefix(target + "-") })
         {
             change.after?["podManagementPolicy"] = "Parallel"
         }

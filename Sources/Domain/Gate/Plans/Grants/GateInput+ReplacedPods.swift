@@ -57,10 +57,11 @@ extension GateContext {
     }
 
     /// The GPUs of a grant's pods that other requests are deleting, and that the cache does not show as terminating yet.
-    func gpus(replacedAfter stops: Set<PodStop>, in namespace: String, _ grant: GrantStatus) -> Int {
-        stops.reduce(0) { sum, stop in
-            guard let pod = commitments.existing[namespace]?.workloads.pods[stop.name], pod.uid == stop.uid?.hashValue,
-                pod.stopsWithin == nil, pod.until == nil, isPodOfGrant(stop.name, in: namespace, grant)
+    func gpus(replacedAfter transitions: Set<PodTransition>, in namespace: String, _ grant: GrantStatus) -> Int {
+        transitions.reduce(0) { sum, transition in
+            guard let pod = commitments.existing[namespace]?.workloads.pods[transition.name],
+                pod.uid == transition.uid?.hashValue,
+                pod.stopsWithin == nil, pod.until == nil, isPodOfGrant(transition.name, in: namespace, grant)
             else { return sum }
             return sum + size(ofPod: pod.template.set, in: namespace, PoolRoom(commitments)).gpus
         }

@@ -30,7 +30,7 @@ struct GrantRoom {
 
     init(
         of grant: GrantStatus, in namespace: String, _ leases: [WorkloadLease], _ context: GateContext,
-        after stops: Set<PodStop> = []
+        after transitions: Set<PodTransition> = []
     ) {
         (terms, self.leases, self.namespace) = (grant.terms, leases, namespace)
         let counted: [WorkloadLease] = leases.indices.map { leases[$0].beyondRetry(among: leases[($0 + 1)...]) }
@@ -38,8 +38,8 @@ struct GrantRoom {
         let seen: [WorkloadID: NamespaceSums.Workload]? =
             own.contains { leases[$0].isQueued == true } ? context.workloads(of: .pod, in: namespace) : nil
         leaving = LeavingPods(
-            of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context, after: stops)
-        used.gpus = leaving.gpus + context.gpus(replacedAfter: stops, in: namespace, grant)
+            of: counted.filter { $0.grant == grant.id }, under: grant.terms, in: namespace, context, after: transitions)
+        used.gpus = leaving.gpus + context.gpus(replacedAfter: transitions, in: namespace, grant)
         for place in own {
             let lease: WorkloadLease = counted[place]
             // Until a workload has been read, the pods with its name can be those of the one that it replaces.
@@ -66,10 +66,10 @@ struct GrantRoom {
                 && ($0.writer == nil || $0.writer != request.taskName || ($0.kind != .job && $0.from != nil))
         }
         // `add` counts the stops of the request itself.
-        let earlier: [PodStop] = request.changes.flatMap(\.state.otherStops).filter { stop in
-            stop.restored > 0
+        let earlier: [PodTransition] = request.changes.flatMap(\.state.otherTransitions).filter { transition in
+            transition.restored > 0
                 && !request.changes.contains {
-                    stop.isAbout($0) && (stop.uid != nil || stop.generation == $0.state.generation)
+                    transition.isAbout($0) && (transition.uid != nil || transition.generation == $0.state.generation)
                 }
         }
         let objects: NamespaceWorkloads? = context.commitments.existing[request.namespace]?.workloads

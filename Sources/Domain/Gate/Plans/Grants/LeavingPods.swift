@@ -14,7 +14,7 @@ struct LeavingPods {
     ///   - stops: the latest scale-downs, whose pods the cache may not show as terminating yet.
     init(
         of leases: [WorkloadLease], under terms: Grant, in namespace: String, _ context: GateContext,
-        after stops: Set<PodStop> = []
+        after transitions: Set<PodTransition> = []
     ) {
         let own: [WorkloadID: [WorkloadLease]] = Dictionary(grouping: leases, by: \.id).filter {
             $0.value.last?.isForeign != true
@@ -44,7 +44,7 @@ struct LeavingPods {
             slow[run.owner, default: (0, 0)].beyond += amount.gpuUnits - within
             if run.stopsWithin != nil { slow[run.owner]?.within += within }
         }
-        for (id, recent) in Dictionary(grouping: stops, by: { WorkloadID(.deployment, $0.name) }) {
+        for (id, recent) in Dictionary(grouping: transitions, by: { WorkloadID(.deployment, $0.name) }) {
             guard let size = own[id]?.last?.size, size.pods > 0 else { continue }
             let units: Int = min(size.gpus, 1 << 20) * Accelerators.unitsPerGPU / size.pods
             let seen: (within: Int, beyond: Int) = slow[id] ?? (0, 0)

@@ -87,12 +87,12 @@ extension GateInput {
     private func otherReplacements(in tree: OwnerTree) -> [WorkloadID: Int] {
         guard let objects = context.commitments.existing[tree.namespace]?.workloads else { return [:] }
         let changes: [TargetChange] = tree.namespace == request.namespace ? request.changes : []
-        let stops: Set<PodStop> = Set(changes.flatMap(\.state.otherStops).filter { $0.restored > 0 })
+        let transitions: Set<PodTransition> = Set(changes.flatMap(\.state.otherTransitions).filter { $0.restored > 0 })
         func workload(of pod: PodRecord) -> WorkloadID? {
             pod.owner.map { $0.kind == .replicaSet ? objects.owner(of: $0) ?? $0 : $0 }
         }
         // The cache may not show yet that the pods of the latest deletions and scale-downs are terminating.
-        let deleted: [PodRecord] = stops.filter { $0.uid != nil && !changes.contains(where: $0.isAbout) }
+        let deleted: [PodRecord] = transitions.filter { $0.uid != nil && !changes.contains(where: $0.isAbout) }
             .compactMap { objects.pods[$0.name] }.filter { $0.until == nil }
         let scaled: [WorkloadID] = objects.scalers.values.map(\.target).filter { $0.kind == .deployment }
         let ids: Set<WorkloadID> = Set(scaled + deleted.compactMap(workload))
@@ -103,7 +103,7 @@ extension GateInput {
         for id in ids {
             guard let own = pods[id] else { continue }
             let most: Int = tree.branches[id]?.shape?.replicas?.most ?? own.count { $0.stopsWithin == nil }
-            let recent: Int = stops.filter { $0.name == id.name }.map(\.restored).reduce(0, +)
+            let recent: Int = transitions.filter { $0.name == id.name }.map(\.restored).reduce(0, +)
             let unseen: Int = deleted.count { $0.stopsWithin == nil && workload(of: $0) == id }
             let slow: Int = unseen + max(recent, own.count { $0.stopsWithin ?? 0 > RolloutProgress.briefGrace })
             if slow > 0 { extra[id] = most + slow - max(most, own.count) }
@@ -129,11 +129,11 @@ extension GateInput {
     private func otherRollouts(in tree: OwnerTree) -> [WorkloadID: RolloutProgress] {
         var rollouts: [WorkloadID: RolloutProgress] = tree.rollouts
         guard tree.namespace == request.namespace else { return rollouts }
-        for stop in request.changes.flatMap(\.state.otherStops) {
-            guard let rollout = stop.rollout else { continue }
-            let id = WorkloadID(rollout.kind, stop.name)
+        for transition in request.changes.flatMap(\.state.otherTransitions) {
+            guard let rollout = transition.rollout else { continue }
+            let id = WorkloadID(rollout.kind, transition.name)
             let seen: Int64? = context.commitments.existing[tree.namespace]?.workloads.objects[id]?.observedGeneration
-            if seen ?? 0 <= stop.generation ?? 0 { rollouts[id] = rollout }
+            if seen ?? 0 <= transition.generation ?? 0 { rollouts[id] = rollout }
         }
         for change in request.changes + workloads.reloaded.map(\.change) {
             rollouts[WorkloadID(change.kind, change.target)] = nil

@@ -56,8 +56,8 @@ struct AdmissionPipeline: Sendable {
         }
         await context.cluster.workloads.refreshUnwatched()
         var (request, hasPassed) = (request, false)
-        request.change = context.recentStops.reserve(request.change, under: context.cluster.policySetNow, at: now)
-        defer { context.recentStops.settle(request.change, hasPassed: hasPassed) }
+        request.change = context.recentTransitions.reserve(request.change, under: context.cluster.policySetNow, at: now)
+        defer { context.recentTransitions.settle(request.change, hasPassed: hasPassed) }
         // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
         let first: Judgment
         switch judge(request, isStored: true, at: now) {
@@ -98,7 +98,7 @@ struct AdmissionPipeline: Sendable {
     /// - Returns: the gate's result, and what would hold the request although the gate admits it.
     func preview(_ request: AdmissionRequest, at now: Timestamp) -> Result<GateResult?, AdmissionStop> {
         var request: AdmissionRequest = request
-        request.change = context.recentStops.preview(request.change, under: context.cluster.policySetNow, at: now)
+        request.change = context.recentTransitions.preview(request.change, under: context.cluster.policySetNow, at: now)
         return judge(request, isStored: false, at: now).map(\.result).flatMap { result in
             guard let result, let task = request.newPlan?.task,
                 let hold = autonomy.foreseenHold(of: task, under: result.assessment.autonomy, at: now)

@@ -72,7 +72,7 @@ extension WriteJudge {
             return .decided(verdict)
         }
         let input: GateInput = try pipeline.ledgers.evaluate(
-            context.recentStops.preview(request, under: policies, at: now), at: context.now())
+            context.recentTransitions.preview(request, under: policies, at: now), at: context.now())
         if let reason = input.reasonAgainstGrant {
             return .outside(grant.isRunning(at: now) ? "Your grant \(name) does not cover this write: \(reason)." : nil)
         }

@@ -254,7 +254,7 @@ struct WriteJudge: Sendable {
     /// The verdict on a request that holds and records nothing.
     func preview(_ write: AgentWrite) -> WriteVerdict {
         let plan = AdmissionRequest.NewPlan(evidence: evidence(of: write), stored: (nil, nil, nil))
-        var change: ChangeRequest = context.recentStops.preview(
+        var change: ChangeRequest = context.recentTransitions.preview(
             write.request, under: context.cluster.policySetNow, at: context.now())
         change.grantChoice = .anyGrant
         let request = AdmissionRequest(writeTo: write.target.kind, write.target.metadata, change: change, plan: plan)

@@ -15,7 +15,7 @@ struct ControllerContext: Sendable {
     let confirmedTasks = ConfirmedTasks()
     let pendingWrites: PendingWrites = PendingWrites()
     let recentRequests: RecentRequests = RecentRequests()
-    let recentStops: RecentStops = RecentStops()
+    let recentTransitions: RecentTransitions = RecentTransitions()
     let helmCommands: HelmCommands = HelmCommands()
     /// For the writes under grants, and the measuring of those grants. Each of them writes the grant's status with its resource
     /// version, which is what makes them safe. The turns only keep a hundred parallel writes from failing on each other.

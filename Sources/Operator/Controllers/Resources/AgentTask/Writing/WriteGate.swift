@@ -128,7 +128,7 @@ struct WriteGate: Sendable {
             }
             return task.status.verdict.flatMap(input.unseenPreemption).map(WriteResult.held)
         }
-        context.recentStops.settle(request, hasPassed: result == nil)
+        context.recentTransitions.settle(request, hasPassed: result == nil)
         return result
     }
 
@@ -140,13 +140,13 @@ struct WriteGate: Sendable {
         var request: ChangeRequest = try await withNeighbors(changes, of: task)
         let mayBeRepair: Bool = verdict.decision == .allow && context.cluster.policySetNow.allowsRunsOfCronJobs
         guard mayBeRepair || request.changes.contains(where: \.isBesideCronJobs) else { return nil }
-        request = context.recentStops.reserve(request, under: context.cluster.policySetNow, at: now)
+        request = context.recentTransitions.reserve(request, under: context.cluster.policySetNow, at: now)
         let result: WriteResult? = judge(request, at: now) { snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
             return (loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)).map(WriteResult.differs)
         }
-        context.recentStops.settle(request, hasPassed: result == nil)
+        context.recentTransitions.settle(request, hasPassed: result == nil)
         return result
     }
 
@@ -160,7 +160,7 @@ struct WriteGate: Sendable {
             request.lossOfRollback(beyond: plan, since: task.status.admission?.at, keeping: kept, in: snapshot)
                 .map(WriteResult.refused)
         }
-        context.recentStops.settle(request, hasPassed: result == nil)
+        context.recentTransitions.settle(request, hasPassed: result == nil)
         return result
     }
 
@@ -180,7 +180,7 @@ struct WriteGate: Sendable {
         -> ChangeRequest
     {
         let request: ChangeRequest = try await withNeighbors(changes, of: task)
-        return context.recentStops.reserve(request, under: context.cluster.policySetNow, at: now)
+        return context.recentTransitions.reserve(request, under: context.cluster.policySetNow, at: now)
     }
 
     private func withNeighbors(_ changes: [TargetChange], of task: AgentTask) async throws -> ChangeRequest {

@@ -3,7 +3,7 @@ import JSON
 import KubeCore
 
 /// What another change is about to do to pods, above all to stop ready ones, although a list may not show it yet.
-package struct PodStop: Sendable, Hashable {
+package struct PodTransition: Sendable, Hashable {
     /// Of the pod, or else of the workload.
     let kind: String
     let name: String
@@ -33,14 +33,14 @@ package struct PodStop: Sendable, Hashable {
         let earlierJobs: Set<String>
     }
 
-    var tentative: PodStop {
-        PodStop(kind: kind, name: name, uid: uid, remaining: remaining, isTentative: true)
+    var tentative: PodTransition {
+        PodTransition(kind: kind, name: name, uid: uid, remaining: remaining, isTentative: true)
     }
 
     /// Only the pods that the change can start, which never make another change look harmless. Nil if there are none.
-    var onlyForLimits: PodStop? {
+    var onlyForLimits: PodTransition? {
         guard rollout != nil || restored > 0 else { return nil }
-        return PodStop(
+        return PodTransition(
             kind: kind, name: name, uid: uid, remaining: .max, generation: generation, rollout: rollout,
             restored: restored)
     }
@@ -76,7 +76,7 @@ package struct PodStop: Sendable, Hashable {
     }
 }
 
-extension [PodStop] {
+extension [PodTransition] {
     /// The spec that another write gives the target of a change, if that write is not stored yet.
     func pendingSpec(of change: TargetChange) -> JSONValue? {
         last { $0.isAbout(change) && $0.spec != nil && $0.generation == change.state.generation }?.spec
