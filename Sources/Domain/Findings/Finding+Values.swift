@@ -13,15 +13,28 @@ extension Finding {
     package static let breakerCode: String = Finding.circuitBreakerOpen(policy: "", until: Timestamp(seconds: 0)).code
     package static let preemptionCode: String = Finding.preemptsPods(priorityClass: "", pods: 0).code
     /// Of the findings that can depend on what other workloads hold. The last two are those of CEL rules.
-    package static let totalCodes: Set<String> = [
-        "TooManyGPUs", "SurgeExceedsGPUs", "RateOverBudget", "RestOfPeriodOverBudget", "WholePeriodOverBudget",
-        "Concealed", "RuleViolated", "ApprovalRequired",
-    ]
+    package static let totalCodes: Set<String> = codes(of: [
+        .tooManyGPUs(scope: "", before: 0, found: 0, limit: 0),
+        .surgeExceedsGPUs(found: 0, limit: 0, policy: ""),
+        .rateOverBudget(scope: "", before: .zero, found: .zero, limit: .zero, currency: ""),
+        .restOfPeriodOverBudget(
+            scope: nil, needed: .zero, left: .zero, limit: .zero, spent: .zero, committed: .zero, currency: "",
+            until: Timestamp(seconds: 0), countsMinimums: false),
+        .wholePeriodOverBudget(
+            scope: nil, period: "", before: .zero, found: .zero, limit: .zero, currency: "", countsMinimums: false),
+        .concealed(resources: "", requiresApproval: false),
+        .ruleViolated(target: nil, expression: "", message: nil, machine: nil),
+        .approvalRequired(approvers: "", condition: "", cause: nil, isBroken: false, machine: nil),
+    ])
     /// Of the findings about a total that could not be computed.
-    package static let unknownTotalCodes: Set<String> = ["NotCheckable", "TotalGPUsUnknown", "TotalCostUnknown"]
+    package static let unknownTotalCodes: Set<String> = codes(of: [
+        .notCheckable(target: nil, cause: ""), .totalGPUsUnknown(cause: ""), .totalCostUnknown(cause: ""),
+    ])
     package static let grantCeilingCode: String = Finding.grantCeilingExceeded(
         grant: "", resource: "", found: 0, limit: 0
     ).code
+
+    private static func codes(of findings: [Finding]) -> Set<String> { Set(findings.map(\.code)) }
 
     /// The associated values by their labels, without those that are nil.
     package var values: JSONObject {

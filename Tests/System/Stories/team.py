@@ -126,17 +126,18 @@ class Team:
             return "".join(re.findall(r"interlock wait (\S+)", str(refusal)))
         raise Failure(f"a write passed that should have been refused with {words!r}")
 
+    def refusal_of(self, send):
+        """Returns the message, or nothing if the write passes."""
+        try:
+            patiently(send)
+        except Refusal as refusal:
+            return str(refusal)
+        return ""
+
     def refusals_among(self, writes):
         """Sends them at the same time. All can be refused, because one that is judged again may meet the others."""
-
-        def refusal(send):
-            try:
-                patiently(send)
-            except Refusal as error:
-                return str(error)
-
         with self.undisturbed(), ThreadPoolExecutor() as pool:
-            return [text for text in pool.map(refusal, writes) if text]
+            return [text for text in pool.map(self.refusal_of, writes) if text]
 
     def request(self, name, **spec):
         reasons = {"agent": "bot", "objective": "Run an experiment", "justification": "It is due today"}

@@ -3,7 +3,7 @@
 import functools
 import re
 
-from api import Refusal, make, require, until
+from api import make, require, until
 from team import Team, patiently
 
 
@@ -14,13 +14,6 @@ class TogetherStory(Team):
         super().__init__(world, name)
         self.onboarding[-1]["spec"]["bounds"] = {"maxGPUs": 1}
         self.note = "the losses add up"
-
-    def refusal(self, send):
-        try:
-            patiently(send)
-        except Refusal as refusal:
-            return str(refusal)
-        return ""
 
     def start(self, name, size, group):
         item = self.workload("Deployment", name, size, gpus=0)
@@ -46,16 +39,16 @@ class TogetherStory(Team):
         self.write(lambda: self.agent.create(make("PodDisruptionBudget", "shared", self.name, spec=spec)))
         self.admin.create(self.scaler("a", kind="deployment"))
         self.write(lambda: self.agent.patch(self.scaler("a"), self.scaler("a")))
-        text = self.refusal(lambda: self.agent.create(self.scaler("b")))
+        text = self.refusal_of(lambda: self.agent.create(self.scaler("b")))
         require("shared requires 3" in text, f"the second autoscaler: {text}")
 
         restart = {"spec": {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "1"}}}}}
-        text = self.refusal(lambda: self.agent.patch(make("Deployment", "other", self.name), restart))
+        text = self.refusal_of(lambda: self.agent.patch(make("Deployment", "other", self.name), restart))
         require("can exceed the limit of 1" in text, f"a rollout at the GPU limit: {text}")
 
         item = self.workload("Job", gpus=0)
         item["spec"]["template"]["spec"]["hostPID"] = True
-        task = re.search(r"interlock wait (\S+)", self.refusal(lambda: self.agent.create(item)))[1]
+        task = re.search(r"interlock wait (\S+)", self.refusal_of(lambda: self.agent.create(item)))[1]
         until("the Job has a plan", lambda: "plan" in self.status(make("AgentTask", task, self.name)))
         text = self.interlock("why", task, check=False)
         require("hostPID: true" in text and "dnsPolicy" not in text, f"the diff of a new Job: {text}")

@@ -74,6 +74,7 @@ extension TargetChange {
 
     /// Reloader reads each entry as a regular expression. One that cannot be read here may match.
     private func isNamed(by entry: Substring) -> Bool {
+        guard entry.contains(where: { !$0.isLetter && !$0.isNumber && $0 != "-" }) else { return entry == target }
         do { return try RegularExpression("^\(entry)$").matches(target) } catch { return true }
     }
 }

@@ -119,8 +119,7 @@ struct WriteGate: Sendable {
         -> WriteResult?
     {
         guard let plan = task.status.plan else { return nil }
-        let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
-        let result: WriteResult? = judge(request, at: now) { snapshot throws(NotReady) in
+        return judge(try await withNeighbors(changes, of: task), at: now) { request, snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             if let cause = input.harm(beyond: plan, admittedAt: task.status.admission?.at) { return .differs(cause) }
             if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
@@ -128,8 +127,6 @@ struct WriteGate: Sendable {
             }
             return task.status.verdict.flatMap(input.unseenPreemption).map(WriteResult.held)
         }
-        context.recentTransitions.settle(request, hasPassed: result == nil)
-        return result
     }
 
     /// A task can reach the run of a CronJob after another run has started, or after it was suspended or changed. That needs a person.
@@ -137,50 +134,42 @@ struct WriteGate: Sendable {
         -> WriteResult?
     {
         guard let plan = task.status.plan, let verdict = task.status.verdict else { return nil }
-        var request: ChangeRequest = try await withNeighbors(changes, of: task)
+        let request: ChangeRequest = try await withNeighbors(changes, of: task)
         let mayBeRepair: Bool = verdict.decision == .allow && context.cluster.policySetNow.allowsRunsOfCronJobs
         guard mayBeRepair || request.changes.contains(where: \.isBesideCronJobs) else { return nil }
-        request = context.recentTransitions.reserve(request, under: context.cluster.policySetNow, at: now)
-        let result: WriteResult? = judge(request, at: now) { snapshot throws(NotReady) in
+        return judge(request, at: now) { request, snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
             return (loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)).map(WriteResult.differs)
         }
-        context.recentTransitions.settle(request, hasPassed: result == nil)
-        return result
     }
 
     private func lossOfRollback(_ changes: [TargetChange], of task: AgentTask, at now: Timestamp) async throws
         -> WriteResult?
     {
         guard let plan = task.status.plan, changes.contains(where: { !$0.kind.isOwn }) else { return nil }
-        let request: ChangeRequest = try await reserveStops(of: changes, for: task, at: now)
         let kept: [String] = (task.status.rollback?.steps ?? []).filter { $0.phase == .failed }.map(\.name)
-        let result: WriteResult? = judge(request, at: now) { snapshot in
+        return judge(try await withNeighbors(changes, of: task), at: now) { request, snapshot in
             request.lossOfRollback(beyond: plan, since: task.status.admission?.at, keeping: kept, in: snapshot)
                 .map(WriteResult.refused)
         }
+    }
+
+    /// Checks a request together with what other requests do to pods, and lets them know about it if it passes. Holds the write while
+    /// the view of the cluster is incomplete.
+    private func judge(
+        _ asked: ChangeRequest, at now: Timestamp, by check: (ChangeRequest, Snapshot) throws(NotReady) -> WriteResult?
+    ) -> WriteResult? {
+        let request: ChangeRequest = context.recentTransitions.reserve(
+            asked, under: context.cluster.policySetNow, at: now)
+        let result: WriteResult?
+        do throws(NotReady) {
+            result = try check(request, try admission.lock.assumed.snapshot(for: request.uid, at: now))
+        } catch {
+            result = .held(error.description)
+        }
         context.recentTransitions.settle(request, hasPassed: result == nil)
         return result
-    }
-
-    /// Holds the write while the view of the cluster is incomplete.
-    private func judge(
-        _ request: ChangeRequest, at now: Timestamp, by check: (Snapshot) throws(NotReady) -> WriteResult?
-    ) -> WriteResult? {
-        do throws(NotReady) {
-            return try check(try admission.lock.assumed.snapshot(for: request.uid, at: now))
-        } catch {
-            return .held(error.description)
-        }
-    }
-
-    /// The changes with their neighbors, and with the pods that other requests stop. The caller must settle the result.
-    private func reserveStops(of changes: [TargetChange], for task: AgentTask, at now: Timestamp) async throws
-        -> ChangeRequest
-    {
-        let request: ChangeRequest = try await withNeighbors(changes, of: task)
-        return context.recentTransitions.reserve(request, under: context.cluster.policySetNow, at: now)
     }
 
     private func withNeighbors(_ changes: [TargetChange], of task: AgentTask) async throws -> ChangeRequest {
