@@ -134,6 +134,9 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [ingresses, networkpolicies]
   verbs: [list]
+- apiGroups: [gateway.networking.k8s.io]
+  resources: [httproutes, grpcroutes]
+  verbs: [list]
 # To find out which providers are installed, and which features their kinds have.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]

@@ -23,6 +23,7 @@ VERSIONS = {
     "apiextensions.k8s.io/v1": "CustomResourceDefinition",
     "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",
+    "gateway.networking.k8s.io/v1": "HTTPRoute GRPCRoute",
     "kubeflow.org/v1": "PyTorchJob",
     "ray.io/v1": "RayCluster RayJob",
     "karpenter.sh/v1": "NodePool NodeClaim",

@@ -2,7 +2,7 @@
 
 import time
 
-from api import Refusal, documents, make, require, run, until, version_of
+from api import Refusal, documents, make, require, run, until
 from grants import GrantStory
 from team import patiently
 
@@ -14,14 +14,6 @@ class OperatorStory(GrantStory):
         flags = ["-n", self.name, "--user", self.name, "--enforce", "--training"]
         self.onboarding = documents(text=self.world.interlock("agent", "onboard", "bot", *flags))
         super().set_up()
-
-    def define(self, kind):
-        (group, version), plural = version_of(kind).split("/"), f"{kind.lower()}s"
-        schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
-        served = {"name": version, "served": True, "storage": True, "schema": schema}
-        spec = {"group": group, "scope": "Namespaced", "names": {"kind": kind, "plural": plural}, "versions": [served]}
-        self.admin.apply(make("CustomResourceDefinition", f"{plural}.{group}", spec=spec))
-        run("kubectl", "wait", f"crd/{plural}.{group}", "--for=condition=Established")
 
     def training(self, kind, name, replicas=1, image="example.com/model:1"):
         head, worker = (self.workload("Job", gpus=gpus)["spec"]["template"] for gpus in (0, 1))

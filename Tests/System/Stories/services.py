@@ -291,13 +291,31 @@ class ServiceStory(RepairStory):
         web = self.own_server("web")
         self.pass_second()
         theirs = self.person.create(self.route("theirs"))
-        self.refused(lambda: self.agent.delete(service), "a backend of Ingress earlier and theirs")
+        self.refused(lambda: self.agent.delete(service), "a backend of Ingress earlier and Ingress theirs")
         self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
         self.refused(lambda: self.agent.patch(web, {"spec": {"replicas": 0}}), "leaves Service chat without")
         run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
         self.person.delete(theirs)
         patiently(lambda: self.agent.delete(service))
         self.note = "only the person's later Ingress has held the Service and its workload"
+
+    def gateway_routes(self):
+        """A route of the Gateway API holds a Service as an Ingress does, unless it sends no traffic there."""
+        service = self.serve(role="web")
+        patiently(lambda: self.agent.create(service))
+        web = self.own_server("web")
+        self.pass_second()
+        for kind in "HTTPRoute", "GRPCRoute":
+            self.define(kind)
+            backend = {"name": "chat", "port": 80}
+            theirs = self.person.create(make(kind, "theirs", self.name, spec={"rules": [{"backendRefs": [backend]}]}))
+            self.refused(lambda: self.agent.delete(service), f"a backend of {kind} theirs")
+            self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
+            unused = [backend | other for other in ({"weight": 0}, {"namespace": "far"}, {"kind": "InferencePool"})]
+            self.person.patch(theirs, {"spec": {"rules": [{"backendRefs": unused}]}})
+            run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        patiently(lambda: self.agent.delete(service))
+        self.note = "only the routes with traffic have held the Service and its workload"
 
     def routed_pair(self):
         """Of two workloads behind a person's Ingress, one stays, also if both are deleted at the same time."""

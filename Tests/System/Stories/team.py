@@ -6,7 +6,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
-from api import Client, Failure, Refusal, make, require, run, until
+from api import Client, Failure, Refusal, make, require, run, until, version_of
 
 GRACE = 5
 
@@ -70,6 +70,18 @@ class Team:
         self.world.finished.append(self.name)
         items = [*self.owned[1:], make("GuardPolicy", f"interlock-halt-{self.policy}")]
         self.world.discard([item for item in items if "namespace" not in item["metadata"]])
+
+    def define(self, kind):
+        """Adds a kind without a schema, for which no controller runs."""
+        (group, version), plural = version_of(kind).split("/"), f"{kind.lower()}s"
+        schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+        served = {"name": version, "served": True, "storage": True, "schema": schema}
+        spec = {"group": group, "scope": "Namespaced", "names": {"kind": kind, "plural": plural}, "versions": [served]}
+        definition = make("CustomResourceDefinition", f"{plural}.{group}", spec=spec)
+        # The API server requires it for the groups of Kubernetes.
+        definition["metadata"]["annotations"] = {"api-approved.kubernetes.io": "unapproved, only for tests"}
+        self.admin.apply(definition)
+        run("kubectl", "wait", f"crd/{plural}.{group}", "--for=condition=Established")
 
     def workload(self, kind, role="work", size=2, gpus=1, fleet="fixed"):
         labels, limits = {"role": role}, {"cpu": "1", "memory": "1Gi", "nvidia.com/gpu": str(gpus)}

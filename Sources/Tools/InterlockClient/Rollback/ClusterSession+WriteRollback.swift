@@ -49,9 +49,13 @@ extension ClusterSession {
             return objects.map { ($0, steps.result(for: $0)) }
         }
         let service = TargetKind(group: "", name: "Service")
+        var routes: [ServiceRoute] = []
+        for kind in ServiceRoute.kinds where try await lists.isServed(kind) {
+            routes += try await fates([kind]).compactMap(\.then).map { ServiceRoute($0, of: kind) }
+        }
         let objections: [String: String] = RollbackTraffic(
             workloads: try await fates(WorkloadReading.kinds), services: try await fates([service]),
-            ingresses: try await fates([TargetKind(group: "networking.k8s.io", name: "Ingress")])
+            routes: routes
         ).objections
         for index in steps.indices where steps[index].changesObject && steps[index].namespace == namespace {
             steps[index].obstacle = objections[steps[index].version.uid ?? ""]
@@ -225,6 +229,17 @@ extension ClusterSession {
 private struct ReadableLists {
     let client: APIClient
     var known: [[String]: [JSONValue]?] = [:]
+
+    /// The API server also forbids the list of a kind that it does not have.
+    func isServed(_ kind: TargetKind) async throws -> Bool {
+        do throws(APIError) {
+            let served: JSONValue = try await client.raw("GET", "/apis/\(kind.group)/v1")
+            return served["resources"]?.arrayValue?.contains { $0["kind"] == .string(kind.name) } == true
+        } catch {
+            guard error.isNotFound else { throw error }
+            return false
+        }
+    }
 
     /// Nil if the user may not list them.
     mutating func objects(of kind: TargetKind, in namespace: String) async throws -> [JSONValue]? {

@@ -210,7 +210,7 @@ struct WriteReversalTests {
             let ingress: JSONValue = ["spec": ["defaultBackend": ["service": ["name": "web"]]]]
             return RollbackTraffic(
                 workloads: workloads, services: [(service("new"), then)],
-                ingresses: hasIngress ? [(ingress, ingress)] : []
+                routes: hasIngress ? [ServiceRoute(ingress, of: .ingress)] : []
             ).objections.keys.sorted()
         }
         let (new, old, idle) = (workload("new"), workload("old"), workload("old", replicas: 0))

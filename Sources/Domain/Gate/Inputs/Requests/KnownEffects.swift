@@ -30,16 +30,9 @@ struct EmptiedService: Sendable, Hashable {
     let isShared: Bool
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
-    /// The same for each Ingress that routes to it.
-    let routedAt: [Timestamp?]
+    let routes: [ServiceRoute]
 
-    /// Whether an Ingress can have been pointed at it after that time. Its traffic is then somebody else's, whoever owns it.
-    func isRouted(since start: Timestamp?) -> Bool {
-        routedAt.contains { time in
-            guard let start, let time else { return true }
-            return start < time
-        }
-    }
+    func isRouted(since start: Timestamp?) -> Bool { routes.contains { $0.mayHaveChanged(since: start) } }
 
     /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
     func hasComeToDepend(since start: Timestamp?) -> Bool {
@@ -50,7 +43,7 @@ struct EmptiedService: Sendable, Hashable {
     var text: String { "leaves Service \(name) without a ready pod" }
 }
 
-/// A workload, an autoscaler or an Ingress beside the target. One that an operator or a CronJob has made stands for its owner.
+/// A workload, an autoscaler or a route beside the target. One that an operator or a CronJob has made stands for its owner.
 struct RelatedObject: Sendable, Hashable {
     let id: WorkloadID
     let uid: String
@@ -65,7 +58,7 @@ struct RelatedObject: Sendable, Hashable {
     }
 }
 
-/// A workload with ready pods behind a Service, or an Ingress in front of it.
+/// A workload with ready pods behind a Service, or a route in front of it.
 struct ServicePeer: Sendable, Hashable {
     let related: RelatedObject
     /// Whether it has been connected since the Service was created. Otherwise, somebody may have added it because the Service exists.

@@ -28,8 +28,6 @@ package struct Neighbors: Sendable, Hashable {
         static let budgets = Query(
             kind: ResourceKind(
                 group: "policy", version: "v1", kind: "PodDisruptionBudget", plural: "poddisruptionbudgets"))
-        static let ingresses = Query(
-            kind: ResourceKind(group: "networking.k8s.io", version: "v1", kind: "Ingress", plural: "ingresses"))
         static let networkPolicies = Query(
             kind: ResourceKind(
                 group: "networking.k8s.io", version: "v1", kind: "NetworkPolicy", plural: "networkpolicies"))

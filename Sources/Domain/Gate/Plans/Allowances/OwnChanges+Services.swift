@@ -26,7 +26,7 @@ extension OwnChanges {
     }
 
     /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
-    /// An Ingress that is newer than the target has made it somebody else's.
+    /// A route that is newer than the target has made it somebody else's.
     func owns(_ service: EmptiedService) -> Bool {
         guard !service.isRouted(since: change.state.createdAt) else { return false }
         let own: [History.Step] = steps(of: .revert)

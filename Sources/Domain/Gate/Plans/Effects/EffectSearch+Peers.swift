@@ -2,25 +2,18 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Finds the workloads and the Ingresses that lose their traffic when a Service is deleted or pointed elsewhere.
+/// Finds the workloads and the routes that lose their traffic when a Service is deleted or pointed elsewhere.
 extension EffectSearch {
-    /// Those that route to a Service and will stay, each with the last time that its routes can have changed, if that is known.
-    mutating func ingresses(to service: String) -> [(object: JSONValue, changedAt: Timestamp?)] {
-        (answer(to: .ingresses) ?? []).filter {
-            $0.backendServices.contains(service) && $0[path: "metadata", "deletionTimestamp"] == nil
-                && !change.isRolledBack(with: $0)
-        }.map { ($0, FieldWriter.all(of: $0).filter { $0.owns(["spec"]) }.compactMap(\.time).max()) }
-    }
-
-    /// Those that route to the target.
-    mutating func ingressPeers() -> [ServicePeer] {
-        ingresses(to: change.target).map { ingress, changedAt in
-            let isOriginal: Bool = changedAt.flatMap { time in change.state.createdAt.map { time <= $0 } } == true
-            return ServicePeer(related: RelatedObject(ingress, of: .ingress), isOriginal: isOriginal)
+    /// Those that route to a Service and will stay.
+    mutating func routes(to service: String) -> [ServiceRoute] {
+        ServiceRoute.kinds.flatMap { kind in (answer(to: .all(kind)) ?? []).map { ServiceRoute($0, of: kind) } }.filter
+        {
+            !$0.ports(of: service).isEmpty && $0.object[path: "metadata", "deletionTimestamp"] == nil
+                && !change.isRolledBack(with: $0.object)
         }
     }
 
-    /// An Ingress refers to a port of the target by its name or its number, and fails when that is gone.
+    /// A route refers to a port of the target by its name or its number, and fails when that is gone.
     mutating func searchRoutedPorts() {
         func references(_ spec: JSONValue?) -> Set<JSONValue> {
             Set((spec?["ports"]?.arrayValue ?? []).flatMap { [$0["name"], $0["port"]].compactMap(\.self) })
@@ -29,19 +22,23 @@ extension EffectSearch {
         let selector: [String: String] = change.before?["selector"].texts ?? [:]
         guard !isDeletion, !removed.isEmpty, selector.isEmpty || pods(labelled: selector).contains(where: \.isServing)
         else { return }
-        let users: [String] = ingresses(to: change.target).map(\.object).filter { ingress in
-            ingress.ingressBackends.contains {
-                $0["name"] == .string(change.target)
-                    && removed.contains($0[path: "port", "name"] ?? $0[path: "port", "number"] ?? .null)
-            }
-        }.map(Self.name)
+        let users: [ServiceRoute] = routes(to: change.target).filter {
+            !removed.isDisjoint(with: $0.ports(of: change.target))
+        }
         guard !users.isEmpty else { return }
-        add(.workLost, "removes a port that Ingress \(Self.list(users)) uses", reachesOthers: true)
+        add(.workLost, "removes a port that \(Self.list(users.map(\.title))) uses", reachesOthers: true)
     }
 
-    /// Whether the target is a grant's to change, but somebody has routed an Ingress to it, which no grant covers.
+    /// Whether the target is a grant's to change, but somebody has pointed a route at it, which no grant covers.
     mutating func isRoutedBeyondGrant() -> Bool {
-        change.state.grantedUIDs != nil && ingressPeers().contains { !$0.isOriginal }
+        change.state.grantedUIDs != nil
+            && routes(to: change.target).contains { $0.mayHaveChanged(since: change.state.createdAt) }
+    }
+
+    func peer(_ route: ServiceRoute) -> ServicePeer {
+        ServicePeer(
+            related: RelatedObject(route.object, of: route.kind),
+            isOriginal: !route.mayHaveChanged(since: change.state.createdAt))
     }
 
     mutating func workloads(of serving: [PodView], selectedBy selector: [String: String]) -> [ServicePeer] {
@@ -76,18 +73,5 @@ extension EffectSearch {
                 && selector.keys.contains { writer.owns(["metadata", "labels", $0]) }
         }
         return created <= start && !isLabeledSince
-    }
-}
-
-extension JSONValue {
-    /// The names of the Services to which an Ingress routes.
-    var backendServices: [String] { ingressBackends.compactMap { $0["name"]?.stringValue } }
-
-    /// The same with the name or the number of each port.
-    fileprivate var ingressBackends: [JSONValue] {
-        let paths: [JSONValue] = (self[path: "spec", "rules"]?.arrayValue ?? []).flatMap {
-            $0[path: "http", "paths"]?.arrayValue ?? []
-        }
-        return (paths.map { $0["backend"] } + [self[path: "spec", "defaultBackend"]]).compactMap { $0?["service"] }
     }
 }

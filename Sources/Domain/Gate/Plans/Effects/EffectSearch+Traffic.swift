@@ -31,15 +31,15 @@ extension EffectSearch {
         if !lost.isEmpty {
             let isOutage: Bool =
                 lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
-            let ingresses: [ServicePeer] = isDeletion ? ingressPeers() : []
-            let names: String = Self.list(ingresses.compactMap(\.related.object).map(Self.name))
+            let routes: [ServiceRoute] = isDeletion ? routes(to: change.target) : []
+            let names: String = Self.list(routes.map(\.title))
             let rest: String =
                 isOutage
-                ? ", and selects none that is ready now" : names.isEmpty ? "" : ", a backend of Ingress \(names)"
+                ? ", and selects none that is ready now" : names.isEmpty ? "" : ", a backend of \(names)"
             let isCutOff: Bool = !isDeletion && (isOutage || next.isEmpty) && isRoutedBeyondGrant()
             // Any other change that takes pods out needs a person anyway.
             let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
-            let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + ingresses : []
+            let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + routes.map(peer) : []
             add(
                 .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
                 isOwnWork: isDeletion, isOutage: isOutage, reachesOthers: isCutOff, peers: peers)
@@ -79,7 +79,7 @@ extension EffectSearch {
     }
 
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
-    /// at them or an Ingress at it since, or its other workloads have no ready pod left.
+    /// at them or a route at it since, or its other workloads have no ready pod left.
     ///
     /// Only for a change that stops all pods of its target.
     mutating func searchEmptiedServices() {
@@ -101,7 +101,7 @@ extension EffectSearch {
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
             guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }) else { continue }
             // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
-            let routes: [Timestamp?] = ingresses(to: Self.name(of: service)).map(\.changedAt)
+            let routes: [ServiceRoute] = routes(to: Self.name(of: service))
             let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
             guard serving.allSatisfy(isOfTarget) else { continue }
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
@@ -109,7 +109,7 @@ extension EffectSearch {
                 EmptiedService(
                     name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
                     isShared: isShared || isBroader,
-                    pointedAt: writers.compactMap(\.time).max(), routedAt: routes))
+                    pointedAt: writers.compactMap(\.time).max(), routes: routes))
         }
     }
 

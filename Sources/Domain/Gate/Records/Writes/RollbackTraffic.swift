@@ -9,13 +9,14 @@ package struct RollbackTraffic {
 
     private let workloads: [Fate]
     private let services: [Fate]
-    private let ingresses: [Fate]
+    private let routes: [ServiceRoute]
 
     /// - Parameter workloads: the Deployments, StatefulSets and DaemonSets of one namespace.
-    package init(workloads: [Fate], services: [Fate], ingresses: [Fate]) {
+    /// - Parameter routes: as the rollback leaves them.
+    package init(workloads: [Fate], services: [Fate], routes: [ServiceRoute]) {
         self.workloads = workloads
         self.services = services
-        self.ingresses = ingresses
+        self.routes = routes
     }
 
     /// Why objects must stay as they are, by their UIDs.
@@ -25,8 +26,8 @@ package struct RollbackTraffic {
             let view = PodView(service.now)
             let serving: [Fate] = workloads.filter { Self.isReady($0.now) && Self.serves($0.now, service.now) }
             guard let then = service.then else {
-                let user: Fate? = ingresses.first { $0.then?.backendServices.contains(view.name) == true }
-                if let user, !serving.isEmpty { found[view.uid ?? ""] = "Ingress \(PodView(user.now).name) needs it" }
+                let user: ServiceRoute? = routes.first { !$0.ports(of: view.name).isEmpty }
+                if let user, !serving.isEmpty { found[view.uid ?? ""] = "\(user.title) needs it" }
                 continue
             }
             let remaining: [JSONValue] = workloads.compactMap(\.then).filter { Self.serves($0, then) }

@@ -15,7 +15,8 @@ extension ChangeRequest {
             kept.contains($0.name) && [.service, .deployment, .statefulSet, .daemonSet].contains($0.kind)
         }
         // The rollback takes these back too.
-        let undone: [(Neighbors.Query, Set<String>)] = [Neighbors.Query.budgets, .ingresses].map { query in
+        let undone: [(Neighbors.Query, Set<String>)] = ([.budgets] + ServiceRoute.kinds.map(Neighbors.Query.all)).map {
+            query in
             (query, Set(plan.changes.filter { $0.kind.name == query.kind.kind }.map(\.target)))
         }
         for var change in changes {

@@ -1,0 +1,43 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// An Ingress or a route of the Gateway API, which sends traffic to Services.
+package struct ServiceRoute: Sendable, Hashable {
+    package static let kinds: [TargetKind] =
+        [.ingress] + ["HTTPRoute", "GRPCRoute"].map { TargetKind(group: "gateway.networking.k8s.io", name: $0) }
+
+    let kind: TargetKind
+    let object: JSONValue
+
+    package init(_ object: JSONValue, of kind: TargetKind) { (self.kind, self.object) = (kind, object) }
+
+    var title: String { "\(kind.name) \(EffectSearch.name(of: object))" }
+
+    /// The names or the numbers of the ports that it uses of a Service in its namespace; empty if it does not route to that.
+    func ports(of service: String) -> [JSONValue] {
+        let rules: [JSONValue] = object[path: "spec", "rules"]?.arrayValue ?? []
+        guard kind == .ingress else {
+            let backends: [JSONValue] = rules.flatMap { $0["backendRefs"]?.arrayValue ?? [] }
+            return backends.filter { sendsTraffic(to: service, through: $0) }.map { $0["port"] ?? .null }
+        }
+        let paths: [JSONValue] = rules.flatMap { $0[path: "http", "paths"]?.arrayValue ?? [] }
+        return (paths.map { $0["backend"] } + [object[path: "spec", "defaultBackend"]]).compactMap { $0?["service"] }
+            .filter { $0["name"] == .string(service) }
+            .map { $0[path: "port", "name"] ?? $0[path: "port", "number"] ?? .null }
+    }
+
+    private func sendsTraffic(to service: String, through backend: JSONValue) -> Bool {
+        let texts: [String: String] = Optional(backend).texts
+        let namespace: String? = object[path: "metadata", "namespace"]?.stringValue
+        guard texts["kind", default: "Service"] == "Service", texts["group", default: ""].isEmpty else { return false }
+        return texts["name"] == service && (texts["namespace"] ?? namespace) == namespace && backend["weight"] != 0
+    }
+
+    /// Whether somebody can have pointed it at a Service after that time. That traffic is then theirs, whoever owns the Service.
+    func mayHaveChanged(since start: Timestamp?) -> Bool {
+        guard let start, let last = FieldWriter.all(of: object).filter({ $0.owns(["spec"]) }).compactMap(\.time).max()
+        else { return true }
+        return start < last
+    }
+}
