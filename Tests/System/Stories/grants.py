@@ -1,5 +1,6 @@
 """An agent that takes no care to stay within its grant."""
 
+import functools
 import json
 import time
 
@@ -157,6 +158,8 @@ class GrantStory(EndStory):
             (item, {"template": template, "strategy": {"type": "Recreate", "rollingUpdate": None}}, "leaves Service"),
         ):
             self.refused(lambda own=own, spec=spec: self.agent.patch(own, {"spec": spec}), words)
+        self.pass_second()
+        self.refused(functools.partial(self.agent.delete, make("Pod", self.replace_pod("work"), self.name)), "leaves")
         self.note = "each way to cut off the Ingress has waited"
 
     def granted_reload(self):
@@ -355,7 +358,7 @@ class GrantStory(EndStory):
         task = self.refused(lambda: self.agent.delete(pod), "also covers 3 GPUs while pods are terminating")
         until("it waits for a person", lambda: self.status(make("AgentTask", task, self.name)).get("needs"))
 
-    def ready_pods(self, size, grace):
+    def start_pods(self, size, grace):
         server = self.named("Deployment", "server", size=size)
         server["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = grace
         self.passes(server)
@@ -365,7 +368,7 @@ class GrantStory(EndStory):
 
     def longer_grace(self):
         self.begin(gpus=2)
-        pod = self.ready_pods(2, grace=30)[0]
+        pod = self.start_pods(2, grace=30)[0]
         self.refused(lambda: self.agent.delete(pod, gracePeriodSeconds=300), "3 GPUs while pods are terminating")
         patiently(lambda: self.agent.delete(pod))
 
@@ -373,7 +376,7 @@ class GrantStory(EndStory):
         """Three tasks each delete a pod and create something else, and the grant has room for one replacement."""
         self.begin(gpus=5)
         tasks = []
-        for number, pod in enumerate(self.ready_pods(4, grace=600)[:3]):
+        for number, pod in enumerate(self.start_pods(4, grace=600)[:3]):
             target = {"apiVersion": "v1", "kind": "Pod", "name": pod["metadata"]["name"]}
             cache = {"apiVersion": "apps/v1", "kind": "Deployment", "name": f"cache-{number}"}
             changes = [
@@ -388,7 +391,7 @@ class GrantStory(EndStory):
 
     def swapping_task(self):
         self.begin(gpus=4)
-        self.ready_pods(4, grace=600)
+        self.start_pods(4, grace=600)
         specs = {"server": {"replicas": 2}, "next": self.workload("Deployment", "next", 2)["spec"]}
         target = {"apiVersion": "apps/v1", "kind": "Deployment"}
         changes = [{"name": name, "target": target | {"name": name}, "spec": spec} for name, spec in specs.items()]
@@ -408,7 +411,7 @@ class GrantStory(EndStory):
 
     def wider_autoscaler(self):
         self.begin(gpus=2)
-        self.ready_pods(1, grace=1)
+        self.start_pods(1, grace=1)
         server, scaler = make("Deployment", "server", self.name), self.admin.create(self.scaler_of("server", most=4))
         self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 4}}), "would have 4 GPUs")
         self.refused(lambda: self.agent.patch(scaler, {"spec": {"minReplicas": 4}}), "would have 4 GPUs")
@@ -423,7 +426,7 @@ class GrantStory(EndStory):
 
     def former_autoscaler(self):
         self.begin(gpus=2)
-        self.ready_pods(2, grace=1)
+        self.start_pods(2, grace=1)
         scaler = self.admin.create(self.scaler_of("server", most=8))
         patiently(lambda: self.agent.patch(scaler, {"spec": {"maxReplicas": 7}}))
         self.admin.delete(scaler)
@@ -433,7 +436,7 @@ class GrantStory(EndStory):
 
     def widened_rollout(self):
         self.begin(gpus=3)
-        self.ready_pods(2, grace=1)
+        self.start_pods(2, grace=1)
         server = self.named("Deployment", "server", size=2)
         server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         patiently(lambda: self.agent.patch(server, {"spec": server["spec"]}))

@@ -30,7 +30,7 @@ class RollbackStory(GrantStory):
 
     def ended_rollback(self):
         self.begin(gpus=4)
-        self.ready_pods(4, grace=1)
+        self.start_pods(4, grace=1)
         self.change(0)
         until("the grant is revoked", self.revoked_at, every=2)
         until("the grant has ended", lambda: self.status(self.grant)["phase"] == "Succeeded")
@@ -40,7 +40,7 @@ class RollbackStory(GrantStory):
     def crowded_rollback(self):
         """The rollback waits for room, and its pods then end with the grant."""
         self.begin(gpus=4)
-        self.ready_pods(4, grace=1)
+        self.start_pods(4, grace=1)
         self.change(1)
         until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == 1)
         job = self.passes(self.named("Job", "next", size=3))
@@ -138,7 +138,7 @@ class RollbackStory(GrantStory):
     def waiting_task(self):
         """A task that nobody has approved does not keep a person from taking a workload over."""
         self.begin(gpus=4)
-        self.ready_pods(3, grace=1)
+        self.start_pods(3, grace=1)
         target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "server"}
         changes = [{"name": "slow", "target": target, "spec": {"minReadySeconds": 1}}]
         changes.append({"name": "drop", "target": target | {"name": "other"}, "operation": "Delete"})
@@ -437,7 +437,7 @@ class RollbackStory(GrantStory):
 
     def surging_rollback(self):
         self.begin(gpus=3)
-        self.ready_pods(2, grace=1)
+        self.start_pods(2, grace=1)
         self.change(2, template={"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": timestamp()}}})
         until("the grant has room", lambda: self.status(self.grant)["grant"]["gpus"] == 2)
         self.passes(self.named("Job", "next"))

@@ -53,19 +53,6 @@ class ServiceStory(RepairStory):
         self.pass_second()
         self.person.patch(service, {"spec": {"selector": {"role": role}}})
 
-    def ready_pods(self, role):
-        return {
-            pod["metadata"]["name"]
-            for pod in self.observer.pods.all(self.name)
-            if pod["metadata"]["labels"]["role"] == role
-            and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
-        }
-
-    def replace_pod(self, role):
-        (old,) = until("it is ready", lambda: self.ready_pods(role))
-        self.person.delete(make("Pod", old, self.name))
-        until("it is replaced", lambda: self.ready_pods(role) - {old})
-
     def repointed_service(self):
         """An agent's Service is no longer its own after a person has pointed it elsewhere."""
         first, second = (self.workload("Deployment", name, 1, 0) for name in ("first", "second"))

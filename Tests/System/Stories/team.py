@@ -106,6 +106,20 @@ class Team:
     def status(self, item):
         return self.admin.get(item).get("status", {})
 
+    def ready_pods(self, role):
+        return {
+            pod["metadata"]["name"]
+            for pod in self.observer.pods.all(self.name)
+            if pod["metadata"]["labels"]["role"] == role
+            and any(c["type"] == "Ready" and c["status"] == "True" for c in pod["status"].get("conditions", []))
+        }
+
+    def replace_pod(self, role):
+        (old,) = until("it is ready", lambda: self.ready_pods(role))
+        self.person.delete(make("Pod", old, self.name))
+        (new,) = until("it is replaced", lambda: self.ready_pods(role) - {old})
+        return new
+
     def interlock(self, *arguments, user="alice", check=True):
         return self.world.interlock(*arguments, "-n", self.name, user=user, check=check)
 

@@ -31,6 +31,8 @@ struct EmptiedService: Sendable, Hashable {
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
     let routes: [ServiceRoute]
+    /// When the workload that stops was created; nil if that is unknown.
+    let workloadCreatedAt: Timestamp?
 
     func isRouted(since start: Timestamp?) -> Bool { routes.contains { $0.mayHaveChanged(since: start) } }
 

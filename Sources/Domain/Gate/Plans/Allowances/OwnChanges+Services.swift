@@ -28,7 +28,7 @@ extension OwnChanges {
     /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
     /// A route that is newer than the target has made it somebody else's.
     func owns(_ service: EmptiedService) -> Bool {
-        guard !service.isRouted(since: change.state.createdAt) else { return false }
+        guard !service.isRouted(since: service.workloadCreatedAt) else { return false }
         let own: [History.Step] = steps(of: .revert)
         let names: [String?] = ["created \(service.uid)", "planned Service/\(service.name)"]
         let edits: [History.Step] = own.filter { $0.unmarkedName == "edited \(service.uid)" }

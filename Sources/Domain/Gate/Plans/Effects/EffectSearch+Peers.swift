@@ -58,7 +58,7 @@ extension EffectSearch {
     }
 
     /// Nil if the workload is gone, and its pod is about to follow.
-    private mutating func workload(of pod: PodView) -> RelatedObject? {
+    mutating func workload(of pod: PodView) -> RelatedObject? {
         guard let (owner, name) = pod.workload, let kind = Neighbors.podOwners.first(where: { $0.name == owner }) else {
             return RelatedObject(pod.object, of: .pod)
         }

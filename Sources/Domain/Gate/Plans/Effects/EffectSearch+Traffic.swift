@@ -81,7 +81,7 @@ extension EffectSearch {
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
     /// at them or a route at it since, or its other workloads have no ready pod left.
     ///
-    /// Only for a change that stops all pods of its target.
+    /// Only for a change that stops its target, or all pods of that.
     mutating func searchEmptiedServices() {
         let labels: [String: String] = change.kind == .pod ? change.labels : PodView.template(in: change.before).labels
         for service in answer(to: .services) ?? [] {
@@ -99,7 +99,10 @@ extension EffectSearch {
             let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
                 answer(to: .all($0)) ?? []
             }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
-            guard pods(labelled: selector).contains(where: { $0.isServing && isOfTarget($0) }) else { continue }
+            guard let own = pods(labelled: selector).first(where: { $0.isServing && isOfTarget($0) }) else { continue }
+            // A pod can be a replacement, which is newer than all that depends on its workload.
+            let owner: JSONValue? = change.kind == .pod ? workload(of: own)?.object : nil
+            let start: Timestamp? = owner.flatMap { PodView($0).createdAt } ?? change.state.createdAt
             // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
             let routes: [ServiceRoute] = routes(to: Self.name(of: service))
             let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
@@ -109,7 +112,7 @@ extension EffectSearch {
                 EmptiedService(
                     name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
                     isShared: isShared || isBroader,
-                    pointedAt: writers.compactMap(\.time).max(), routes: routes))
+                    pointedAt: writers.compactMap(\.time).max(), routes: routes, workloadCreatedAt: start))
         }
     }
 

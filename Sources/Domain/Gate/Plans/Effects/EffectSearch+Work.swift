@@ -40,6 +40,8 @@ extension EffectSearch {
                 cause: .deletion, kind: owner, pods: others + [own],
                 turnover: PodTurnover(stopping: [own], remaining: others.count),
                 baseline: PodTurnover(stopping: [], remaining: others.count + 1)))
+        // As for its workload, because a grant lets its agent lose its own pods.
+        if change.state.grantedUIDs != nil { searchEmptiedServices() }
     }
 
     /// The other ready pods of the target's workload.

@@ -137,7 +137,7 @@ struct EffectSearch {
     /// It is an effect of its own only if the Service may not have depended on the workload from the beginning.
     mutating func add(_ service: EmptiedService) {
         emptiedServices.append(service)
-        guard service.hasComeToDepend(since: change.state.createdAt) else { return }
+        guard service.hasComeToDepend(since: service.workloadCreatedAt) else { return }
         found.append(FoundEffect(effect: PlannedEffect(.workLost, service.text), service: service))
     }
 

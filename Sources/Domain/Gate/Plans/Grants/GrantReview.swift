@@ -127,7 +127,7 @@ struct GrantReview {
     private func isNeededByOthers(_ found: FoundEffect) -> Bool {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         if let service = found.service {
-            return service.isRouted(since: change.state.createdAt)
+            return service.isRouted(since: service.workloadCreatedAt)
                 || (grant.status.objects[service.uid] == nil && !own.owns(service))
         }
         if found.peers.contains(where: { isGranted($0.related).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
