@@ -304,6 +304,18 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.create(self.scaler_of("chat", 4, least=3)))
         self.note = "the budget held"
 
+    def unsent_scale(self):
+        """An approved write stops no pod until it is sent, and it is then checked again."""
+        item = self.admin.create(self.workload("StatefulSet", "chat", 2, gpus=0))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        self.world.kubelets.stalled.add((self.name, "chat"))
+        patch = {"spec": {"replicas": 1, "ordinals": {"start": 0}}}
+        task = self.refused(lambda: self.agent.patch(item, patch), "ordinals")
+        self.admit(make("AgentTask", task, self.name))
+        patiently(lambda: self.agent.delete(make("Pod", "chat-0", self.name)))
+        self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
+        self.note = "only the write that stops the last pod has waited"
+
     def pending_surge(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         item = self.workload("Deployment", "chat", 5)

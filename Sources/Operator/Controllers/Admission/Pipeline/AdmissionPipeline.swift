@@ -56,8 +56,14 @@ struct AdmissionPipeline: Sendable {
         }
         await context.cluster.workloads.refreshUnwatched()
         var (request, hasPassed) = (request, false)
-        request.change = context.recentTransitions.reserve(request.change, under: context.cluster.policySetNow, at: now)
-        defer { context.recentTransitions.settle(request.change, hasPassed: hasPassed) }
+        let (recent, policies): (RecentTransitions, PolicySet) = (
+            context.recentTransitions, context.cluster.policySetNow
+        )
+        request.change =
+            request.awaitsWrites
+            ? recent.preview(request.change, under: policies, at: now)
+            : recent.reserve(request.change, under: policies, at: now)
+        defer { recent.settle(request.change, hasPassed: hasPassed && !request.awaitsWrites) }
         // 1. Most requests need approval or are denied, and need neither the lock nor the API server.
         let first: Judgment
         switch judge(request, isStored: true, at: now) {
@@ -129,9 +135,7 @@ struct AdmissionPipeline: Sendable {
         let (status, entry) = try record(result)
         var passed = Passed(status: status, result: result)
         func admitted() -> AdmissionLock.Decision<Decided<Stored>> {
-            // The admission of a request for direct writes starts no pod. Each write comes through here again, if ever.
-            let awaitsWrites: Bool = request.subject == .task && plan?.task?.spec.writes.isEmpty == false
-            let arrivals: [NodeLoads.Arrival] = awaitsWrites ? [] : judgment.input.arrivals
+            let arrivals: [NodeLoads.Arrival] = request.awaitsWrites ? [] : judgment.input.arrivals
             context.cluster.workloads.updateNodeLoads { $0.expect(arrivals, at: now) }
             return .admit(.success(passed), entry)
         }
@@ -186,4 +190,9 @@ struct AdmissionPipeline: Sendable {
                 namespace: request.change.namespace, group: context.group(of: result, on: request, at: now),
                 denials: admission.denials(in: result.assessment, of: request.holder.kind, request.metadata, at: now)))
     }
+}
+
+extension AdmissionRequest {
+    /// The admission of a request for direct writes starts and stops no pod. Each write is judged again, if it ever comes.
+    fileprivate var awaitsWrites: Bool { subject == .task && newPlan?.task?.spec.writes.isEmpty == false }
 }
