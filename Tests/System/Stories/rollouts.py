@@ -293,14 +293,15 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.create(item), "requires 2 at the minimum of its autoscaler")
 
     def late_shortage(self):
-        """Pods can become ready before an autoscaler applies its maximum."""
+        """Pods can become ready before an autoscaler uses its range."""
         item = self.workload("Deployment", "chat", 3, gpus=0)
         item["spec"]["template"]["spec"]["schedulerName"] = "later"
         self.admin.create(item)
         spec = {"minAvailable": 3, "selector": item["spec"]["selector"]}
         self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
         until("its pods exist", lambda: self.status(item).get("replicas") == 3)
-        self.refused(lambda: self.agent.create(self.scaler_of("chat", 2)), "chat requires 3")
+        for most in 2, 4:
+            self.refused(functools.partial(self.agent.create, self.scaler_of("chat", most)), "chat requires 3")
         patiently(lambda: self.agent.create(self.scaler_of("chat", 4, least=3)))
         self.note = "the budget held"
 

@@ -189,14 +189,14 @@ extension EffectSearch {
         add(.workLost, "can lose its first ready pods, because it has more replicas than its autoscaler allows")
     }
 
-    /// An autoscaler applies a lower maximum only after some seconds, when the pods that it removes can have become ready.
+    /// An autoscaler uses its new range later, when the pods that it removes can have become ready.
     private mutating func searchLateShortage(of live: LivePods) {
-        guard change.through != nil, live.ready < live.replicas,
-            var loss = losses(of: LivePods(ready: min(live.replicas, 1 << 12), of: change), under: nil).first,
-            loss.turnover.remaining < loss.baseline.remaining
-        else { return }
-        loss.isCertain = false
-        for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
+        guard change.through != nil, live.ready < live.replicas else { return }
+        for var loss in losses(of: LivePods(ready: min(live.replicas, 1 << 12), of: change), under: nil)
+        where found.isEmpty && loss.turnover.remaining < loss.baseline.remaining {
+            loss.isCertain = false
+            for budget in answer(to: .budgets) ?? [] { judge(loss, against: budget, newLabels: nil) }
+        }
     }
 
     /// The size and the price of a change are those of its template, but a paused or partitioned rollout keeps adding earlier ones.

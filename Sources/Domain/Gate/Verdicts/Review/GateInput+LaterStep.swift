@@ -29,7 +29,8 @@ extension GateInput {
         let emptiesBudget: Bool = plan.changes.contains {
             !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget)
         }
-        for decoded in changes {
+        // Nobody has relied on the pods of a workload that the plan itself creates, together with its autoscaler.
+        for decoded in changes where decoded.change.through == nil || !plan.creates(decoded.change) {
             // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
             let shown: [PlannedEffect] = plan.changes.filter {
                 $0.name == decoded.change.name
@@ -120,5 +121,14 @@ extension GateInput {
 
     private var enforcedPolicies: [CompiledPolicy] {
         context.policies.policies.filter { $0.enforcement == .enforce && PolicyScope($0, of: self) != nil }
+    }
+}
+
+extension PlanStatus {
+    fileprivate func creates(_ scaled: TargetChange) -> Bool {
+        changes.contains {
+            $0.kind == scaled.kind && $0.target == scaled.target && $0.uid == nil && !$0.name.contains("/")
+                && !$0.isOnlyInRollback
+        }
     }
 }
