@@ -317,6 +317,18 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
         self.note = "only the write that stops the last pod has waited"
 
+    def lowest_ordinal(self):
+        """An autoscaler removes the highest ordinals of a parallel StatefulSet, even if they are its only ready pods."""
+        item, scaler = self.workload("StatefulSet", "chat", 3, gpus=0), self.scaler_of("chat", 3)
+        item["spec"]["podManagementPolicy"] = "Parallel"
+        scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"
+        for each in item, scaler:
+            self.admin.create(each)
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.refused(lambda: self.agent.delete(make("Pod", "chat-0", self.name)), "at the minimum of its autoscaler")
+        patiently(lambda: self.agent.delete(make("Pod", "chat-1", self.name)))
+        self.note = "only the pod that the autoscaler keeps has waited"
+
     def pending_surge(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         item = self.workload("Deployment", "chat", 5)

@@ -71,7 +71,7 @@ extension EffectSearch {
         if loss.stopsAll {
             let pods: String = loss.ready == 1 ? "its only ready pod" : "its \(loss.ready) ready pods"
             return switch loss.cause {
-            case .deletion where loss.ready > 1:
+            case .deletion where loss.ready > 1 && loss.isCertain:
                 "stops the last ready pod of its \(loss.kind.name) that other changes are certain to leave"
             case .deletion: "stops the last ready pod of its \(loss.kind.name)"
             case .fewerReplicas: "\(stops) \(pods)"

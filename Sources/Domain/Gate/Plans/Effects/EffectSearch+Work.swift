@@ -32,25 +32,35 @@ extension EffectSearch {
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
         // A pod can have labels that its workload does not select by, such as that of a leader.
         let isAlone: Bool = answer(to: .pods(labels))?.count { PodView($0).isServing } == 1
-        let others: [PodTurnover.Pod] = siblings(labelled: isAlone ? [:] : labels)
+        let (others, lasting): ([PodTurnover.Pod], Int) = siblings(labelled: isAlone ? [:] : labels)
         guard unasked.isEmpty else { return _ = answer(to: .budgets) }
         let own = PodTurnover.Pod(labels: change.labels)
         judge(
             PodLoss(
                 cause: .deletion, kind: owner, pods: others + [own],
-                turnover: PodTurnover(stopping: [own], remaining: others.count),
-                baseline: PodTurnover(stopping: [], remaining: others.count + 1)))
+                turnover: PodTurnover(stopping: [own], remaining: lasting == 0 ? 0 : others.count),
+                baseline: PodTurnover(stopping: [], remaining: others.count + 1),
+                isCertain: lasting > 0 || others.isEmpty))
         // As for its workload, because a grant lets its agent lose its own pods.
         if change.state.grantedUIDs != nil { searchEmptiedServices() }
     }
 
-    /// The other ready pods of the target's workload.
-    private mutating func siblings(labelled labels: [String: String]) -> [PodTurnover.Pod] {
+    /// The other ready pods of the target's workload, and how many of them no autoscaler can remove before the target is back.
+    private mutating func siblings(labelled labels: [String: String]) -> (all: [PodTurnover.Pod], lasting: Int) {
         let alike: [PodView] = pods(labelled: labels)
-        guard let workload = alike.first(where: isOfTarget)?.workload else { return [] }
-        return alike.filter { $0.isServing && !isOfTarget($0) && $0.workload ?? ("", "") == workload }.map {
-            PodTurnover.Pod(labels: $0.labels)
+        guard let own = alike.first(where: isOfTarget), let workload = own.workload else { return ([], 0) }
+        let all: [PodTurnover.Pod] = alike.filter {
+            $0.isServing && !isOfTarget($0) && $0.workload ?? ("", "") == workload
         }
+        .map(PodTurnover.Pod.init)
+        // Other workloads remove their unready pods first, or wait for them.
+        guard workload.kind == TargetKind.statefulSet.name, !all.isEmpty,
+            let least = autoscalers().first(where: { ($0.kind, $0.name) == workload })?.range.lowerBound,
+            let spec = answer(to: .all(.statefulSet))?.first(where: { Self.name(of: $0) == workload.name })?["spec"],
+            spec["podManagementPolicy"] == "Parallel", all.allSatisfy({ $0.ordinal > own.ordinal })
+        else { return (all, all.count) }
+        let end: Int = (spec[path: "ordinals", "start"].podCount ?? 0) + least
+        return (all, all.count { $0.ordinal < end })
     }
 
     // MARK: Jobs
