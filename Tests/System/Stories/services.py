@@ -369,3 +369,18 @@ class ServiceStory(RepairStory):
         refusals = self.refusals_among([functools.partial(self.agent.delete, item) for item in (second, third)])
         require(refusals and all("leaves Service chat without" in text for text in refusals), refusals)
         self.note = "the Service has kept its ready pod"
+
+    def promoted_copy(self):
+        """The same for a copy that has exactly the selector of the Service, in each way to stop it."""
+        self.person.create(self.serve(role="web"))
+        release, copy = (self.workload("Deployment", "web", 1, 0) for _ in range(2))
+        copy["metadata"]["name"] = "copy"
+        self.person.create(release)
+        until("the release is ready", lambda: self.ready_pods("web"))
+        self.write(lambda: self.agent.create(copy))
+        until("the copy is ready", lambda: len(self.ready_pods("web")) == 2)
+        self.person.delete(release)
+        until("the release is gone", lambda: len(self.ready_pods("web")) == 1)
+        self.refused(lambda: self.agent.delete(copy), "leaves Service chat without")
+        self.refused(lambda: self.agent.patch(copy, {"spec": {"replicas": 0}}), "leaves Service chat without")
+        self.note = "the Service has kept its ready pod"

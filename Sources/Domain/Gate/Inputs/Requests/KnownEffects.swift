@@ -27,7 +27,7 @@ struct EmptiedService: Sendable, Hashable {
     let uid: String
     let spec: JSONValue?
     /// Whether it also selects another workload, which has no ready pod, or may have selected one that is gone.
-    let isShared: Bool
+    var isShared: Bool
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
     let routes: [ServiceRoute]

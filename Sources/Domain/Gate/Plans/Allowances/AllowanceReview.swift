@@ -85,7 +85,9 @@ struct AllowanceReview: Sendable {
         }
         // An open circuit breaker lets reverts pass, even if no policy lists that action.
         let isRemembered: Bool = !reverting.isEmpty || (own.mayMeetBreaker && !own.isReversal)
-        if isRemembered, decoded.hasChanges, let record = own.record { records.append(record) }
+        if isRemembered, decoded.hasChanges, let record = own.record {
+            records += [record, own.joining].compactMap(\.self)
+        }
         // Either action is enough for a deletion, and a cleanup should not use up the rate of the other.
         let isCleanup: Bool = decoded.actions.contains { $0.action == .cleanup } && !offers.listing(.cleanup).isEmpty
         let repaired: Set<String> = reviewRepair(offers, bounds)

@@ -18,6 +18,18 @@ extension OwnChanges {
         }
     }
 
+    /// Notes that a new workload joins a Service that works without it; nil if it does not. Nothing else shows that after the other
+    /// workloads are gone.
+    var joining: History.Step? {
+        let joins: Bool =
+            change.before == nil && decoded.found.contains { $0.effect.text.hasPrefix(PlannedEffect.joining) }
+        return joins ? step(joiningName) : nil
+    }
+
+    var hasJoinedService: Bool { steps(of: .revert).contains { $0.name == joiningName } }
+
+    private var joiningName: String { "joined \(plannedName)" }
+
     /// Whether the Service is the requester's own, or had no pods before the change that is set back.
     func mayEmpty(_ service: EmptiedService) -> Bool {
         let name: String = key(of: decoded.differences, from: change.state.generation)

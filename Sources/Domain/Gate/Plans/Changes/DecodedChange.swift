@@ -115,7 +115,7 @@ final class DecodedChange: @unchecked Sendable {
     private func recognize(in request: ChangeRequest, _ context: GateContext) {
         let pool = change.pool.flatMap { context.commitments[ObjectKey(namespace: request.namespace, name: $0)] }
         actions = AllowedAction.all(in: self, taints: pool?.admitted?.taints ?? [], under: context.policies)
-        let search = EffectSearch(self, under: context.policies)
+        let search = EffectSearch(OwnChanges(decoded: self, request: request, context: context))
         if search.isCleanup, change.direct?.otherFields.isEmpty ?? true { actions.append((.cleanup, [])) }
         (found, assumption, repair, runObstacle) = (search.found, search.assumption, search.repair, search.runObstacle)
         accompaniesRepair = accompaniesRepair(with: found)

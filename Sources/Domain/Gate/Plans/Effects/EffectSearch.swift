@@ -66,6 +66,19 @@ struct EffectSearch {
         }
     }
 
+    /// Also knows what the requester has done before.
+    init(_ own: OwnChanges) {
+        self.init(own.decoded, under: own.context.policies)
+        guard !emptiedServices.isEmpty, own.hasJoinedService else { return }
+        let services: [EmptiedService] = emptiedServices
+        emptiedServices = []
+        found.removeAll { $0.service != nil }
+        for var service in services {
+            service.isShared = true
+            add(service)
+        }
+    }
+
     private mutating func searchExisting() {
         searchClaims(from: change.before)
         // Last, because the other searches wait until nothing is left to read.

@@ -29,9 +29,8 @@ extension ChangeRequest {
             if planned.contains(where: change.deletesAddedKeys) {
                 return "its rollback deletes keys that somebody has added"
             }
-            let decoded = DecodedChange(change)
-            let search = EffectSearch(decoded, under: snapshot.policies)
-            let own = OwnChanges(decoded: decoded, request: self, context: snapshot.context)
+            let own = OwnChanges(decoded: DecodedChange(change), request: self, context: snapshot.context)
+            let search = EffectSearch(own)
             let isGranted: Bool = planned.contains { $0.grant != nil }
             let pending: [PlannedChange] = plan.changes(before: change)
             let leaving: [String] = pending.filter {

@@ -38,7 +38,7 @@ extension GateInput {
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
             let own = OwnChanges(decoded: decoded, request: request, context: context)
-            let found: FoundEffect? = EffectSearch(decoded, under: context.policies).found.first { found in
+            let found: FoundEffect? = EffectSearch(own).found.first { found in
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
                 if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan) { return false }
