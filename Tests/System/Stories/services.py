@@ -272,19 +272,31 @@ class ServiceStory(RepairStory):
 
     def routed_service(self):
         """An agent may delete its Service, but not after a person has routed traffic to it."""
-        self.person.create(self.route("earlier"))
         service = self.serve(role="web")
         patiently(lambda: self.agent.create(service))
         web = self.own_server("web")
         self.pass_second()
         theirs = self.person.create(self.route("theirs"))
-        self.refused(lambda: self.agent.delete(service), "a backend of Ingress earlier and Ingress theirs")
+        self.refused(lambda: self.agent.delete(service), "a backend of Ingress theirs")
         self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
         self.refused(lambda: self.agent.patch(web, {"spec": {"replicas": 0}}), "leaves Service chat without")
         run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
         self.person.delete(theirs)
         patiently(lambda: self.agent.delete(service))
-        self.note = "only the person's later Ingress has held the Service and its workload"
+        self.note = "only the person's Ingress has held the Service and its workload"
+
+    def earlier_route(self):
+        """A person's Ingress also holds a Service and a workload that are newer than it."""
+        theirs, service = self.person.create(self.route("theirs")), self.serve(role="web")
+        self.pass_second()
+        patiently(lambda: self.agent.create(service))
+        web = self.own_server("web")
+        self.refused(lambda: self.agent.delete(service), "a backend of Ingress theirs")
+        self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        self.person.delete(theirs)
+        patiently(lambda: self.agent.delete(web))
+        self.note = "only the person's Ingress has held them"
 
     def gateway_routes(self):
         """A route of the Gateway API holds a Service as an Ingress does, unless it sends no traffic there."""

@@ -31,7 +31,8 @@ struct EmptiedService: Sendable, Hashable {
     /// The last time that its selector can have changed; nil if that is unknown.
     let pointedAt: Timestamp?
     let routes: [ServiceRoute]
-    /// When the workload that stops was created; nil if that is unknown.
+    /// When it and the workload that stops were created; nil if that is unknown.
+    let createdAt: Timestamp?
     let workloadCreatedAt: Timestamp?
 
     func isRouted(since start: Timestamp?) -> Bool { routes.contains { $0.mayHaveChanged(since: start) } }
@@ -39,7 +40,7 @@ struct EmptiedService: Sendable, Hashable {
     /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
     func hasComeToDepend(since start: Timestamp?) -> Bool {
         guard !isShared, let start, let pointedAt else { return true }
-        return start < pointedAt || isRouted(since: start)
+        return start < pointedAt
     }
 
     var text: String { "leaves Service \(name) without a ready pod" }
@@ -65,6 +66,8 @@ struct ServicePeer: Sendable, Hashable {
     let related: RelatedObject
     /// Whether it has been connected since the Service was created. Otherwise, somebody may have added it because the Service exists.
     var isOriginal: Bool
+
+    var isRoute: Bool { ServiceRoute.kinds.contains(related.id.kind) }
 }
 
 struct FoundEffect: Sendable, Hashable {

@@ -78,7 +78,7 @@ struct AllowanceReview: Sendable {
             review(.revert, decoded.differences, reverting, bounds)
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
             revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
-            revertsPeers = own.mayDisconnect(decoded.found.flatMap(\.peers))
+            revertsPeers = own.mayRevertConnections(to: decoded.found.flatMap(\.peers))
             revertedServices = decoded.found.compactMap(\.service).filter(own.mayEmpty)
             reviewAny(offers.listing(.any), bounds)
             return

@@ -18,6 +18,11 @@ extension OwnChanges {
         }
     }
 
+    /// The same for the action `Revert`, for which no route is old enough: its traffic has come to flow since.
+    func mayRevertConnections(to peers: [ServicePeer]) -> Bool {
+        mayDisconnect(peers) && !peers.contains(where: \.isRoute)
+    }
+
     /// Notes that a new workload joins a Service that works without it; nil if it does not. Nothing else shows that after the other
     /// workloads are gone.
     var joining: History.Step? {
@@ -30,17 +35,19 @@ extension OwnChanges {
 
     private var joiningName: String { "joined \(plannedName)" }
 
-    /// Whether the Service is the requester's own, or had no pods before the change that is set back.
+    /// Whether the Service is the requester's own, or had no pods before the change that is set back, and no route leads to it.
     func mayEmpty(_ service: EmptiedService) -> Bool {
         let name: String = key(of: decoded.differences, from: change.state.generation)
         let start: Timestamp? = steps(of: .revert).filter { $0.name?.hasPrefix(name) == true }.compactMap(\.at).max()
-        return owns(service) || !service.hasComeToDepend(since: start)
+        return service.routes.isEmpty
+            && (hasCreated(service) || !service.hasComeToDepend(since: start ?? service.workloadCreatedAt))
     }
 
+    /// A route brings the traffic of others, whoever has made it.
+    func owns(_ service: EmptiedService) -> Bool { hasCreated(service) && service.routes.isEmpty }
+
     /// Whether the requester has created the Service, and it still has the last selector that the requester has given it.
-    /// A route that is newer than the target has made it somebody else's.
-    func owns(_ service: EmptiedService) -> Bool {
-        guard !service.isRouted(since: service.workloadCreatedAt) else { return false }
+    func hasCreated(_ service: EmptiedService) -> Bool {
         let own: [History.Step] = steps(of: .revert)
         let names: [String?] = ["created \(service.uid)", "planned Service/\(service.name)"]
         let edits: [History.Step] = own.filter { $0.unmarkedName == "edited \(service.uid)" }

@@ -79,7 +79,7 @@ extension EffectSearch {
     }
 
     /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
-    /// at them or a route at it since, or its other workloads have no ready pod left.
+    /// at them since, a route leads to it, or its other workloads have no ready pod left.
     ///
     /// Only for a change that stops its target, or all pods of that.
     mutating func searchEmptiedServices() {
@@ -112,7 +112,8 @@ extension EffectSearch {
                 EmptiedService(
                     name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
                     isShared: isShared || isBroader,
-                    pointedAt: writers.compactMap(\.time).max(), routes: routes, workloadCreatedAt: start))
+                    pointedAt: writers.compactMap(\.time).max(), routes: routes, createdAt: PodView(service).createdAt,
+                    workloadCreatedAt: start))
         }
     }
 

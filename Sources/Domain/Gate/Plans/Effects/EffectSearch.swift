@@ -147,10 +147,10 @@ struct EffectSearch {
         }
     }
 
-    /// It is an effect of its own only if the Service may not have depended on the workload from the beginning.
+    /// It is an effect of its own only if the Service has a route, or may not have depended on the workload from the beginning.
     mutating func add(_ service: EmptiedService) {
         emptiedServices.append(service)
-        guard service.hasComeToDepend(since: service.workloadCreatedAt) else { return }
+        guard service.hasComeToDepend(since: service.workloadCreatedAt) || !service.routes.isEmpty else { return }
         found.append(FoundEffect(effect: PlannedEffect(.workLost, service.text), service: service))
     }
 

@@ -127,8 +127,10 @@ struct GrantReview {
     private func isNeededByOthers(_ found: FoundEffect) -> Bool {
         let own = OwnChanges(decoded: decoded, request: request, context: context)
         if let service = found.service {
-            return service.isRouted(since: service.workloadCreatedAt)
-                || (grant.status.objects[service.uid] == nil && !own.owns(service))
+            // A route that was there first is made for the agent's experiments.
+            let isOwn: Bool = grant.status.objects[service.uid] != nil || own.hasCreated(service)
+            return service.isRouted(since: isOwn ? service.createdAt : service.workloadCreatedAt)
+                || (!isOwn && service.hasComeToDepend(since: service.workloadCreatedAt))
         }
         if found.peers.contains(where: { isGranted($0.related).map(!) ?? !own.mayDisconnect([$0]) }) { return true }
         return !found.isOwnWork && found.readers.contains { (isGranted($0) ?? own.isStillOwn($0)) != true }

@@ -42,7 +42,9 @@ extension GateInput {
                 let effect: PlannedEffect = found.effect
                 // Whether the requester may lose its own work depends on a history that the admission itself has changed.
                 if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan) { return false }
-                if let service = found.service, !service.hasComeToDepend(since: start) || own.owns(service) {
+                if let service = found.service,
+                    own.owns(service) || !(service.hasComeToDepend(since: start) || service.isRouted(since: start))
+                {
                     return false
                 }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
