@@ -119,7 +119,8 @@ METHODS = {
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
-        routed-task routing-task routed-pair routed-ports gateway-routes promoted-copy earlier-route
+        routed-task routing-task routed-pair routed-ports leaving-release
+        gateway-routes promoted-copy earlier-route
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

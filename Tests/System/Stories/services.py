@@ -382,6 +382,17 @@ class ServiceStory(RepairStory):
         require(refusals and all("leaves Service chat without" in text for text in refusals), refusals)
         self.note = "the Service has kept its ready pod"
 
+    def leaving_release(self):
+        """The pods of a release do not serve beside a canary if its rollout is taking them out of the Service."""
+        self.person.create(self.serve(app="chat"))
+        stable, canary = self.join(self.person, "Deployment", "stable"), self.member("Deployment", "canary")
+        self.write(lambda: self.agent.create(canary))
+        until("the canary is ready", lambda: self.ready_pods("canary"))
+        self.world.kubelets.stalled.add((self.name, "stable"))
+        self.person.patch(stable, {"spec": {"template": {"metadata": {"labels": {"app": "old"}}}}})
+        self.refused(lambda: self.agent.delete(canary), "leaves Service chat without")
+        self.note = "the Service has kept its canary"
+
     def promoted_copy(self):
         """The same for a copy that has exactly the selector of the Service, in each way to stop it."""
         self.person.create(self.serve(role="web"))

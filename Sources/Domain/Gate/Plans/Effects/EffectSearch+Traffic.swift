@@ -96,9 +96,20 @@ extension EffectSearch {
             let isBroader: Bool =
                 change.kind != .job
                 && (change.before?[path: "selector", "matchLabels"]).texts.keys.contains { selector[$0] == nil }
-            let isShared: Bool = [TargetKind.deployment, .statefulSet].flatMap {
-                answer(to: .all($0)) ?? []
-            }.contains { $0.objectUID != change.targetUID && selector.selects(PodView.template(in: $0["spec"]).labels) }
+            let others: [(kind: TargetKind, object: JSONValue)] = [TargetKind.deployment, .statefulSet].flatMap {
+                kind in
+                (answer(to: .all(kind)) ?? []).filter { $0.objectUID != change.targetUID }.map { (kind, $0) }
+            }
+            func isSelected(_ workload: JSONValue) -> Bool {
+                selector.selects(PodView.template(in: workload["spec"]).labels)
+            }
+            /// Its workload is rolling out other labels, or stops.
+            func isLeaving(_ pod: PodView) -> Bool {
+                others.contains { kind, workload in
+                    pod.workload ?? ("", "") == (kind.name, Self.name(of: workload))
+                        && (!isSelected(workload) || workload[path: "spec", "replicas"] == 0)
+                }
+            }
             guard let own = pods(labelled: selector).first(where: { $0.isServing && isOfTarget($0) }) else { continue }
             // A pod can be a replacement, which is newer than all that depends on its workload.
             let owner: JSONValue? = change.kind == .pod ? workload(of: own)?.object : nil
@@ -106,7 +117,8 @@ extension EffectSearch {
             // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
             let routes: [ServiceRoute] = routes(to: Self.name(of: service))
             let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
-            guard serving.allSatisfy(isOfTarget) else { continue }
+            guard serving.allSatisfy({ isOfTarget($0) || (change.kind != .pod && isLeaving($0)) }) else { continue }
+            let isShared: Bool = others.contains { isSelected($0.object) } || !serving.allSatisfy(isOfTarget)
             let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
             add(
                 EmptiedService(
