@@ -317,6 +317,20 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
         self.note = "only the write that stops the last pod has waited"
 
+    def late_stop(self):
+        """An approval to stop a workload without a ready pod does not count after its pods have become ready."""
+        self.world.kubelets.stalled.add((self.name, "chat"))
+        item = self.admin.create(self.workload("Deployment", "chat", 2, gpus=0))
+        until("its pods exist", lambda: self.status(item).get("replicas") == 2)
+        stops = lambda: self.agent.patch(item, {"spec": {"replicas": 0}}), lambda: self.agent.delete(item)
+        for stop in stops:
+            self.admit(make("AgentTask", self.refused(stop, "requires approval"), self.name))
+        self.world.kubelets.stalled.remove((self.name, "chat"))
+        until("they are ready", lambda: self.status(item).get("readyReplicas") == 2)
+        for stop in stops:
+            self.refused(stop, "stops its 2 ready pods")
+        self.note = "the approver is asked about the outage"
+
     def lowest_ordinal(self):
         """An autoscaler removes the highest ordinals of a parallel StatefulSet, even if they are its only ready pods."""
         item, scaler = self.workload("StatefulSet", "chat", 3, gpus=0), self.scaler_of("chat", 3)

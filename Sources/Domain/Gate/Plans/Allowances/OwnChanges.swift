@@ -35,6 +35,12 @@ struct OwnChanges {
         return step(key(of: decoded.differences, from: change.state.generation) + History.Step.undoingSuffix)
     }
 
+    /// Whether the admission of this change has noted that.
+    var hasSetBack: Bool {
+        let name: String = key(of: decoded.differences, from: change.state.generation) + History.Step.undoingSuffix
+        return steps(of: .revert).contains { $0.name == name }
+    }
+
     /// Whether it takes back the requester's restart, or several of its changes at once with nobody else's between them.
     var isReturn: Bool {
         guard change.targetUID != nil, change.after != nil, change.direct?.otherFields.isEmpty ?? true,

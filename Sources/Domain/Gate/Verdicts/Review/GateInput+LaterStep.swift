@@ -40,8 +40,11 @@ extension GateInput {
             let own = OwnChanges(decoded: decoded, request: request, context: context)
             let found: FoundEffect? = EffectSearch(own).found.first { found in
                 let effect: PlannedEffect = found.effect
-                // Whether the requester may lose its own work depends on a history that the admission itself has changed.
-                if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan) { return false }
+                if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan),
+                    effect.isOutage != true || own.hasStartedPods(in: plan)
+                {
+                    return false
+                }
                 if let service = found.service,
                     own.owns(service) || !(service.hasComeToDepend(since: start) || service.isRouted(since: start))
                 {
@@ -126,11 +129,21 @@ extension GateInput {
     }
 }
 
+extension OwnChanges {
+    /// Whether all pods of the target are the requester's work. The action `Revert` cannot tell, because the admission of the plan has
+    /// used it up.
+    fileprivate func hasStartedPods(in plan: PlanStatus) -> Bool {
+        isCreation || hasSetBack || change.isOnlyInRollback || change.isHelmHook || plan.writes(to: change).count > 1
+    }
+}
+
 extension PlanStatus {
-    fileprivate func creates(_ scaled: TargetChange) -> Bool {
-        changes.contains {
-            $0.kind == scaled.kind && $0.target == scaled.target && $0.uid == nil && !$0.name.contains("/")
-                && !$0.isOnlyInRollback
-        }
+    /// Without what autoscalers do to it.
+    fileprivate func writes(to workload: TargetChange) -> [PlannedChange] {
+        changes.filter { $0.kind == workload.kind && $0.target == workload.target && !$0.name.contains("/") }
+    }
+
+    fileprivate func creates(_ workload: TargetChange) -> Bool {
+        writes(to: workload).contains { $0.uid == nil && !$0.isOnlyInRollback }
     }
 }
