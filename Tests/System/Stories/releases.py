@@ -493,6 +493,28 @@ class ChartStory(ReleaseStory):
         self.expect_warning("this happens only in a rollback this leaves 1 ready pod")
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
 
+    def added_autoscaler(self, exists=True):
+        """An upgrade adds an autoscaler and a budget. Its rollback removes the pods that this autoscaler has added."""
+        server = self.workload("Deployment", "a", 1, 0)
+        spec = {"minAvailable": 2, "selector": server["spec"]["selector"]}
+        self.save(self.web, *[server] * exists)
+        self.install_under_limit(1)
+        del server["spec"]["replicas"]
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        budget = make("PodDisruptionBudget", "a", self.name, spec=spec)
+        self.save(self.web, server, self.scaler_of("a", 4, least=3), budget, self.hook)
+        self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "30s")
+
+    def autoscaled_worker(self):
+        self.added_autoscaler(exists=False)
+
+    def oversized_worker(self):
+        """The autoscaler of a new workload can go below its budget, which nobody has relied on yet."""
+        server = self.workload("Deployment", "a", 3, 0)
+        spec = {"minAvailable": 2, "selector": server["spec"]["selector"]}
+        self.save(make("PodDisruptionBudget", "a", self.name, spec=spec), server, self.scaler_of("a", 4), self.hook)
+        self.expect("STATUS: deployed", "install", "web", self.chart)
+
     def unowned_replicas(self):
         """The same with a server-side apply, because the autoscaler has not become a manager of the replicas."""
         self.budgeted_autoscaler(options=())

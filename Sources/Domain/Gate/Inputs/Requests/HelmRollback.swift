@@ -28,17 +28,15 @@ extension PlannedChange {
 }
 
 extension PlanStatus {
-    /// The step of an autoscaler that has added all the pods which a scale-down removes, if the plan says that a rollback deletes
-    /// their volumes.
-    package func scaler(addingVolumesRemovedBy scale: TargetChange) -> String? {
-        guard let old = scale.before?["replicas"].podCount, let new = scale.after?["replicas"].podCount else {
-            return nil
-        }
+    /// The step of an autoscaler that can have added all the pods which a rollback removes, by a scale-down or with their workload.
+    package func scaler(addingPodsRemovedBy removal: TargetChange) -> String? {
+        guard let old = removal.before?["replicas"].podCount else { return nil }
         let scaling: PlannedChange? = changes.first { planned in
             let range: FieldDifference? = planned.differences.first { $0.path == "/spec/replicas" }
-            return planned.name.hasPrefix(HelmRollback.volumePrefix) && planned.name.contains("/")
-                && planned.kind == scale.kind && planned.target == scale.target
-                && range?.from.podCount ?? .max <= new && old <= range?.to.podCount ?? 0
+            let kept: Int? = planned.uid == nil ? 0 : range?.from.podCount
+            return planned.name.contains("/") && !planned.name.hasPrefix(HelmRollback.writePrefix)
+                && planned.kind == removal.kind && planned.target == removal.target
+                && kept ?? .max <= removal.after?["replicas"].podCount ?? 0 && old <= range?.to.podCount ?? 0
         }
         return scaling?.stepName
     }

@@ -189,7 +189,10 @@ extension AdmittedTarget {
 
 extension RequestedWrite {
     /// The replicas that it sets; nil if it keeps them.
-    package var replicas: JSONValue? { patch.last { $0["path"] == "/spec/replicas" }?["value"] }
+    package var replicas: JSONValue? {
+        guard verb != .create else { return ObjectWrite.applying(patch, to: [:])?[path: "spec", "replicas"] }
+        return patch.last { $0["path"] == "/spec/replicas" }?["value"]
+    }
 
     /// Whether it creates a hook of a Helm release. Helm first deletes the hook of an earlier revision.
     package var createsHook: Bool { verb == .create && ObjectWrite.applying(patch, to: [:])?.isHelmHook == true }
@@ -221,7 +224,7 @@ extension ObjectWrite {
         case (.create, .delete):
             guard after == nil, let before else { return false }
             // Kubernetes writes into a claim when it binds a volume.
-            return Self.progress(of: write, admitted: admitted, live: stored) == .written
+            return follows(write, admitted: admitted, ignoringScale: ignoringScale)
                 || (target.kind == .claim
                     && ContentDigest.sha256(WrittenContent.recreation(ofStored: before, kind: .claim)) == admitted.after)
         case (.delete, .create):

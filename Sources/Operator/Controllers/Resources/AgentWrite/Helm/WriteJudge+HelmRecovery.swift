@@ -75,9 +75,11 @@ extension WriteJudge {
         let parts: [TargetChange] = part.verb == .update ? changes.filter { $0.stepName == change.name } : [change]
         let deletesVolume: Bool = parts.contains(where: policies.deletesVolume)
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
-            // A rollback that deletes an autoscaler also resets the replicas of its workload.
-            let scaler: RequestedWrite? =
-                deletesVolume && objectives.contains(task.spec.objective) ? task.scaler(undoneBy: change) : nil
+            // A rollback that deletes an autoscaler also resets the replicas of its workload, or deletes that with them.
+            let adding: RequestedWrite? = objectives.contains(task.spec.objective) ? task.scaler(undoneBy: change) : nil
+            let scaler: RequestedWrite? = adding.flatMap {
+                part.verb == .update && (!deletesVolume || $0.name.hasPrefix(HelmRollback.volumePrefix)) ? $0 : nil
+            }
             guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
                 !task.metadata.isBeingDeleted,
                 [.applying, .succeeded].contains(task.status.phase) || task.status.hasFailedHalfway,
@@ -106,14 +108,16 @@ extension WriteJudge {
                 && task.status.plan?.showsDeletion(ofHook: part, in: step, hasFailed: hasFailed) == true
             if deletesVolume, scaler == nil, !showsLoss, !showsHookLoss {
                 return hasFailed && requested.name.hasPrefix(HelmRollback.volumePrefix)
-                    && step.attempts > 0 && part.reverses(requested, admitted: admitted)
+                    && step.attempts > 0
+                    && part.reverses(
+                        requested, admitted: admitted, ignoringScale: part.verb == .delete && adding != nil)
             }
             if requested.createsHook, deletesHook { return true }
             let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
             if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
             guard hasFailed else { return false }
             let ignoresScale: Bool =
-                change.mostReplicas != nil || scaler != nil || !harmsAddedReplicas
+                adding != nil || (part.verb != .delete && (change.mostReplicas != nil || !harmsAddedReplicas))
             return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
                 || part.reverses(requested, admitted: admitted, ignoringScale: ignoresScale)
                 || (showsLoss && requested.isOnlyInRollback && change.isOnlyScale)
@@ -148,7 +152,7 @@ extension AgentTask {
     }
 
     fileprivate func scaler(undoneBy scale: TargetChange) -> RequestedWrite? {
-        let name: String? = status.plan?.scaler(addingVolumesRemovedBy: scale)
+        let name: String? = status.plan?.scaler(addingPodsRemovedBy: scale)
         return status.steps.contains { $0.name == name && $0.attempts > 0 }
             ? spec.writes.first { $0.name == name } : nil
     }
