@@ -29,6 +29,9 @@ struct RepeatedDeletionTests {
     private static let terminating: JSONValue = marked(pod(), grace: 30)
     private static let orphaning: JSONValue = marked(World.web(), finalizer: "orphan")
     private static let cascading: JSONValue = marked(World.web(), finalizer: "foregroundDeletion")
+    private static let expired: JSONValue = marked(
+        WriteWorld.object("Job", in: "batch/v1", ["status": ["conditions": [["type": "Complete", "status": "True"]]]]),
+        finalizer: "foregroundDeletion")
     private static let held: JSONValue = marked(World.web(), finalizer: "example.com/hold")
     private static let forced: JSONValue = ["gracePeriodSeconds": 0, "propagationPolicy": "Background"]
 
@@ -37,6 +40,7 @@ struct RepeatedDeletionTests {
         (terminating, ["propagationPolicy": "Background"]), (terminating, ["gracePeriodSeconds": 30]),
         (terminating, ["gracePeriodSeconds": 60]), (orphaning, [:]), (orphaning, ["propagationPolicy": "Orphan"]),
         (orphaning, ["orphanDependents": true]), (cascading, ["propagationPolicy": "Foreground"]), (held, forced),
+        (expired, ["propagationPolicy": "Background"]),
     ]
 
     @Test("a repetition that changes nothing is not judged, as the API server's second admission", arguments: unchanged)

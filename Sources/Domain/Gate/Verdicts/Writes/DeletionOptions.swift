@@ -24,6 +24,8 @@ enum DeletionOptions {
         }
         let pending: JSONValue = propagation(of: object)
         if pending == "Background", orphansByDefault.contains(kind) { policy = policy ?? "Orphan" }
+        // Kubernetes deletes an expired Job in the foreground, a moment before Helm deletes the same hook in the background.
+        if pending == "Foreground", policy == "Background", kind == .job, object.isFinishedJob { policy = nil }
         if let policy, policy != pending { unusual["propagationPolicy"] = policy }
         if let seconds, seconds < gracePeriod(of: object) { unusual["gracePeriodSeconds"] = .integer(seconds) }
         return unusual
