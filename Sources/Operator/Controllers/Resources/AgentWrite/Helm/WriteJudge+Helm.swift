@@ -207,6 +207,10 @@ extension WriteJudge {
                     "AgentTask \(unused.metadata.name) is approved, but this attempt differs from it. Either an object has changed since, or the chart renders a random value or the time. In that case, no approval applies until you pass a fixed value."
                 )
             }
+            if planner.command == .install, record.release.name.contains(#/-\d{10}$/#) {
+                verdict.advice.append(
+                    "When you repeat the command, replace --generate-name with the name \(record.release.name).")
+            }
             let command: String? = record.helmRecovery(restoring: planner.restoredRevision)
             verdict = try await askForApproval(of: extended, verdict, existing: earlier, command: command)
         }
