@@ -236,7 +236,7 @@ spec:
   - expression: |-
       oldObject == null || !(oldObject.?status.phase.orValue('') in ['Applying', 'Verifying', 'Stalled', 'RollingBack'])
       || (object != null && (object.spec == oldObject.spec || oldObject.?status.grant.hasValue()))
-    message: agents may not change or delete a task while it is being applied or checked; wait until it ends, or ask a person to suspend it
+    message: agents may not change or delete a task that is admitted, until it ends; send the writes that it waits for, or ask a person to suspend it
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -30,7 +30,7 @@ extension AdmissionRow {
 
     private static let ofOthers = tasks("agents may change and delete only their own tasks")
     private static let applied = tasks(
-        "agents may not change or delete a task while it is being applied or checked; wait until it ends, or ask a person to "
+        "agents may not change or delete a task that is admitted, until it ends; send the writes that it waits for, or ask a person to "
             + "suspend it")
     private static let labelled: JSONValue = ["metadata": ["labels": ["a": "b"]]]
 
