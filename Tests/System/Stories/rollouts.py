@@ -318,15 +318,20 @@ class RolloutStory(Team):
         self.note = "only the write that stops the last pod has waited"
 
     def late_stop(self):
-        """An approval to stop a workload without a ready pod does not count after its pods have become ready."""
+        """An approval to stop a workload or a Service without a ready pod does not count after its pods have become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))
         item = self.admin.create(self.workload("Deployment", "chat", 2, gpus=0))
         until("its pods exist", lambda: self.status(item).get("replicas") == 2)
         stops = lambda: self.agent.patch(item, {"spec": {"replicas": 0}}), lambda: self.agent.delete(item)
-        for stop in stops:
+        spec = {"selector": {"role": "chat"}, "ports": [{"port": 80}]}
+        service = self.person.create(make("Service", "chat", self.name, spec=spec))
+        cut = functools.partial(self.agent.delete, service)
+        for stop in *stops, cut:
             self.admit(make("AgentTask", self.refused(stop, "requires approval"), self.name))
         self.world.kubelets.stalled.remove((self.name, "chat"))
         until("they are ready", lambda: self.status(item).get("readyReplicas") == 2)
+        self.refused(cut, "takes 2 ready pods out of the Service")
+        self.person.delete(service)
         for stop in stops:
             self.refused(stop, "stops its 2 ready pods")
         self.note = "the approver is asked about the outage"

@@ -41,7 +41,7 @@ extension GateInput {
             let found: FoundEffect? = EffectSearch(own).found.first { found in
                 let effect: PlannedEffect = found.effect
                 if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan),
-                    effect.isOutage != true || own.hasStartedPods(in: plan)
+                    own.isOwnWork(in: plan)
                 {
                     return false
                 }
@@ -130,9 +130,9 @@ extension GateInput {
 }
 
 extension OwnChanges {
-    /// Whether all pods of the target are the requester's work. The action `Revert` cannot tell, because the admission of the plan has
+    /// Whether the change takes back only the requester's work. The action `Revert` cannot tell, because the admission of the plan has
     /// used it up.
-    fileprivate func hasStartedPods(in plan: PlanStatus) -> Bool {
+    fileprivate func isOwnWork(in plan: PlanStatus) -> Bool {
         isCreation || hasSetBack || change.isOnlyInRollback || change.isHelmHook || plan.writes(to: change).count > 1
     }
 }
