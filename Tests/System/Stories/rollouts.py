@@ -317,6 +317,27 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
         self.note = "only the write that stops the last pod has waited"
 
+    def injected_gpus(self, gpus=1):
+        """A webhook gives each pod a GPU that its template does not show, so a limit cannot count the new pods."""
+        sidecar = {"name": "proxy", "image": "example.com/proxy:1", "resources": {"limits": {"nvidia.com/gpu": "1"}}}
+        patch = [{"op": "add", "path": "/spec/containers/-", "value": sidecar}]
+        self.owned.append(self.world.inject(self.name, {"role": "chat"}, patch))
+        probe, path = self.workload("Pod", "chat", gpus=0), f"/api/v1/namespaces/{self.name}/pods?dryRun=All"
+        until("the webhook is called", lambda: len(self.admin.send("POST", path, probe)["spec"]["containers"]) == 2)
+        item = self.admin.create(self.workload("Deployment", "chat", 2, gpus))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        words = "its pods have more than their template"
+        self.refused(lambda: self.agent.create(self.scaler_of("chat", 3, least=2)), words)
+        self.refused(lambda: self.set_image(self.agent, item), words)
+        task = self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}), words)
+        self.admit(make("AgentTask", task, self.name))
+        for size in 3, 2:
+            patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": size}}))
+        self.note = "only growth has waited"
+
+    def hidden_gpus(self):
+        self.injected_gpus(gpus=0)
+
     def late_stop(self):
         """An approval to stop a workload or a Service without a ready pod does not count after its pods have become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))

@@ -66,9 +66,10 @@ struct EffectSearch {
         }
     }
 
-    /// Also knows what the requester has done before.
+    /// Also knows what the requester has done before, and the GPUs of the pods that exist.
     init(_ own: OwnChanges) {
         self.init(own.decoded, under: own.context.policies)
+        if change.state.knownEffects == nil { searchInjectedGPUs(in: own.request.namespace, own.context) }
         guard !emptiedServices.isEmpty, own.hasJoinedService else { return }
         let services: [EmptiedService] = emptiedServices
         emptiedServices = []
