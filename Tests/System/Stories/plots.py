@@ -114,7 +114,8 @@ METHODS = {
         two-rollouts autoscaled-rollout full-undo autoscaled-grace paused-surge slow-undo early-growth later-loss
         later-surge shared-minimum autoscaled-return exact-room exact-deletion shorter-grace undone-set returned-set
         returned-pods slow-return named-surge loosened-reload parallel-deletions widened-reload
-        unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop injected-gpus hidden-gpus
+        unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
+        injected-gpus hidden-gpus shrunk-undo shrunk-pair shrunk-set
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

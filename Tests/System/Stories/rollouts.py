@@ -247,6 +247,29 @@ class RolloutStory(Team):
     def larger_revision(self):
         self.waits(self.scale_stuck(old_gpus=3))
 
+    def shrunk_undo(self, kind="Deployment", size=1, gpus=5):
+        """A failed release has fewer GPUs. The pods that still have the earlier size count once in its undo."""
+        item, spec = self.server("chat", size, kind=kind, gpus=gpus), self.workload(kind, "chat", size, 1)["spec"]
+        spec["template"]["spec"]["containers"][0]["image"] += "-bad"
+        spec["template"]["spec"]["terminationGracePeriodSeconds"] = 1
+        self.admin.patch(item, {"spec": spec})
+
+        def is_stuck():
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
+            status = self.status(item)
+            is_shown = status.get("updatedReplicas") == 1 and status["replicas"] == len(pods)
+            return is_shown and any("-bad" in str(pod["spec"]) and pod["status"]["phase"] == "Running" for pod in pods)
+
+        until("the rollout is stuck", is_stuck)
+        text = self.kubectl("rollout", "undo", f"{kind}/chat")
+        require("rolled back" in text, text)
+
+    def shrunk_pair(self):
+        self.shrunk_undo(size=2, gpus=2)
+
+    def shrunk_set(self):
+        self.shrunk_undo("StatefulSet", 3, 2)
+
     def fitting_revision(self):
         patiently(self.scale_stuck(old_gpus=2))
 

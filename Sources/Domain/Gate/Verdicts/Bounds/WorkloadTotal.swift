@@ -136,7 +136,9 @@ extension WorkloadChange {
         // Stopping a schedule does not stop the runs that it has started.
         let floor = isScheduled || keepingPods ? present.pods.value(of: measure) : 0
         let before = max(0, old + level)
-        let after = max(min(floor, before), new + level)
+        // What the kept pods have beyond the present template is in the level, and the new estimate has it too.
+        let kept: Int128 = min(max(0, level), max(0, new - old) * Int128(keptPods) / Int128(max(1, most.after.pods)))
+        let after = max(min(floor, before), new + level - kept)
         return (before, after, keepingPods ? max(new - old, after - before) : new - old)
     }
 }
