@@ -1,6 +1,7 @@
 """The room that rollouts need under a limit on GPUs. The team's other workload has one GPU."""
 
 import functools
+import json
 from contextlib import contextmanager
 
 from api import Failure, make, require, run, until
@@ -340,13 +341,16 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
         self.note = "only the write that stops the last pod has waited"
 
-    def injected_gpus(self, gpus=1):
-        """A webhook gives each pod a GPU that its template does not show, so a limit cannot count the new pods."""
+    def inject_gpu(self):
         sidecar = {"name": "proxy", "image": "example.com/proxy:1", "resources": {"limits": {"nvidia.com/gpu": "1"}}}
         patch = [{"op": "add", "path": "/spec/containers/-", "value": sidecar}]
         self.owned.append(self.world.inject(self.name, {"role": "chat"}, patch))
         probe, path = self.workload("Pod", "chat", gpus=0), f"/api/v1/namespaces/{self.name}/pods?dryRun=All"
         until("the webhook is called", lambda: len(self.admin.send("POST", path, probe)["spec"]["containers"]) == 2)
+
+    def injected_gpus(self, gpus=1):
+        """A webhook gives each pod a GPU that its template does not show, so a limit cannot count the new pods."""
+        self.inject_gpu()
         item = self.admin.create(self.workload("Deployment", "chat", 2, gpus))
         until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
         words = "its pods have more than their template"
@@ -357,6 +361,21 @@ class RolloutStory(Team):
         for size in 3, 2:
             patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": size}}))
         self.note = "only growth has waited"
+
+    def injected_runs(self):
+        """The same for a further run of a CronJob, for its schedule, and for a wider Job."""
+        self.inject_gpu()
+        item = self.workload("CronJob", "chat", 1)
+        item["spec"].update(schedule="0 2 29 2 *", concurrencyPolicy="Allow")
+        item["spec"]["jobTemplate"]["spec"]["activeDeadlineSeconds"] = 600
+        self.admin.create(item)
+        run("kubectl", "create", "job", "first", "--from=cronjob/chat", "-n", self.name)
+        until("it runs", lambda: self.ready_pods("chat"))
+        words = "its pods have more than their template"
+        job = json.loads(self.kubectl("create", "job", "second", "--from=cronjob/chat", "--dry-run=client", "-ojson"))
+        self.refused(lambda: self.agent.create(job), words)
+        self.refused(lambda: self.agent.patch(item, {"spec": {"schedule": "0 3 29 2 *"}}), words)
+        self.refused(lambda: self.agent.patch(make("Job", "first", self.name), {"spec": {"parallelism": 2}}), words)
 
     def hidden_gpus(self):
         self.injected_gpus(gpus=0)

@@ -41,11 +41,14 @@ extension EffectSearch {
 
     /// Whether the action `Repair` covers it. A suspended CronJob is often a template that only a person should start.
     mutating func isRunOfCronJob() -> Bool {
-        let cronJobs: [JSONValue] = candidateCronJobs.filter { hasSpec(of: $0) && hasMetadata(of: $0) }
+        let cronJobs: [JSONValue] = cronJobsOfRun.filter(hasMetadata)
         if cronJobs.contains(where: { $0[path: "spec", "suspend"] != true }) { return true }
         runObstacle = cronJobs.first.map { "CronJob \(Self.name(of: $0)) is suspended" }
         return false
     }
+
+    /// The CronJobs whose template a new Job has.
+    var cronJobsOfRun: [JSONValue] { candidateCronJobs.filter(hasSpec) }
 
     private var ownerOfNewJob: JSONValue? {
         change.direct?.otherFields.first {

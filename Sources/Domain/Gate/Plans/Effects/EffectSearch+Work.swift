@@ -219,24 +219,6 @@ extension EffectSearch {
         add(.unknown, "can add pods from an earlier template, which have more GPUs than this plan counts")
     }
 
-    /// The same if a webhook gives GPUs to the pods, which only those that exist can show.
-    mutating func searchInjectedGPUs(in namespace: String, _ context: GateContext) {
-        guard [.deployment, .statefulSet].contains(change.kind), !isDeletion,
-            let existing = change.state.status?["replicas"].podCount,
-            change.state.status?["updatedReplicas"].podCount ?? 0 > 0,
-            change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? .max
-                || change.raisedReplicas != nil || change.surgePods > 0
-        else { return }
-        let pools = PoolRoom(context.commitments)
-        let running: [Int] = context.podGPUs(of: WorkloadID(change.kind, change.target), in: namespace, pools)
-        guard running.count >= existing, let least = running.min(), least > 0 else { return }
-        var single: TargetChange = change
-        single.before?["replicas"] = 1
-        let template = WorkloadSize(of: kinds.shapes(of: single).before, in: namespace, pools, prices: context.prices)
-        guard template.unknownGPUs == nil, least > template.gpus else { return }
-        add(.unknown, "can start more GPUs than this plan counts, because its pods have more than their template")
-    }
-
     /// What the change does at the size that the workload gets, and then at the least that its autoscaler can choose.
     ///
     /// - Parameter range: of an autoscaler that the change leaves as it is.
