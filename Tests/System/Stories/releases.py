@@ -443,6 +443,7 @@ class ChartStory(ReleaseStory):
         until("it has a plan", lambda: self.status(make("AgentTask", task, self.name)).get("plan"))
         why = " ".join(self.interlock("why", task, check=False).split())
         require(words in why, why)
+        return why
 
     def slow_rollback(self):
         server = self.workload("Deployment", "a", 4)
@@ -490,7 +491,8 @@ class ChartStory(ReleaseStory):
         server["spec"]["replicas"] = 3
         server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(server, budget, self.hook)
-        self.expect_warning("this happens only in a rollback this leaves 1 ready pod")
+        why = self.expect_warning("this happens only in a rollback this leaves 1 ready pod")
+        require("Helm can only create a new one" in why and "harmless: /spec " not in why, why)
         self.expect("has been rolled back", "upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
 
     def added_autoscaler(self, exists=True):

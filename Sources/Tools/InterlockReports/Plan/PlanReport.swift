@@ -42,7 +42,9 @@ package struct PlanReport {
             let title = "\(change.kind.name) \(change.target) (\(change.name))\(effect)"
             let lines = differences.filter { $0.change == change.name }
                 .flatMap { DifferenceReport(terminal: terminal).lines(of: $0, indent: "    ") }
-            let unlisted = change.unlisted.isEmpty ? [] : ["not known to be harmless:"] + change.unlisted
+            // A kind without a spec is judged with an empty one.
+            let fields: [String] = change.uid == nil ? change.unlisted.filter { $0 != "/spec" } : change.unlisted
+            let unlisted = fields.isEmpty ? [] : ["not known to be harmless:"] + fields
             let harms: [String] = plan.changes.count > 1 ? change.effects.map { "this \($0.text)" } : []
             let condition: [String] = change.isOnlyInRollback ? ["this happens only in a rollback"] : []
             let heading: [String] = facts.lines(verb, title, style: .bold) + facts.lines("", condition)

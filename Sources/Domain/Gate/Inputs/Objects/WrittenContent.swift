@@ -15,10 +15,11 @@ package enum WrittenContent {
     static let anyValue: JSONValue = "(any)"
 
     package static let hookAnnotation: String = "helm.sh/hook"
+    static let releaseAnnotation: String = "meta.helm.sh/release-name"
 
     private static let recordedAnnotations: Set<String> = [
         "kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause",
-        "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", "meta.helm.sh/release-name",
+        "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", releaseAnnotation,
         "meta.helm.sh/release-namespace", TaskOrigin.previewAnnotation,
     ]
 
@@ -171,6 +172,8 @@ package enum WrittenContent {
 
 extension JSONValue {
     /// For a whole object.
-    package var helmRelease: String? { self[path: "metadata", "annotations", "meta.helm.sh/release-name"]?.stringValue }
+    package var helmRelease: String? {
+        self[path: "metadata", "annotations", WrittenContent.releaseAnnotation]?.stringValue
+    }
     package var isHelmHook: Bool { self[path: "metadata", "annotations", WrittenContent.hookAnnotation] != nil }
 }

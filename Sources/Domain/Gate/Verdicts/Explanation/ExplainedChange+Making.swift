@@ -150,6 +150,12 @@ extension DecodedChange {
         if change.direct?.verb == .connect { return "actions taken in \(target) cannot be reverted" }
         if change.operation == .run { return "the effects of \(target) cannot be reverted" }
         if cloudResource?.isReplaced == true { return "the old \(target) is permanently deleted, along with its data" }
-        return change.operation == .delete ? "\(target) is permanently deleted, and a rollback cannot restore it" : nil
+        guard change.operation == .delete else { return nil }
+        let isOfChart: Bool =
+            change.state.annotations[WrittenContent.releaseAnnotation] != nil && change.kind != .secret
+            && change.kind != .claim && !harms.contains { $0.type == .dataLost }
+        return isOfChart
+            ? "\(target) is deleted, and Helm can only create a new one"
+            : "\(target) is permanently deleted, and a rollback cannot restore it"
     }
 }
