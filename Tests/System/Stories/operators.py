@@ -2,7 +2,7 @@
 
 import time
 
-from api import Refusal, documents, make, require, run, until
+from api import Refusal, documents, make, require, until
 from grants import GrantStory
 from team import patiently
 

@@ -381,7 +381,7 @@ class RolloutStory(Team):
         self.injected_gpus(gpus=0)
 
     def late_stop(self):
-        """An approval to stop a workload or a Service without a ready pod does not count after its pods have become ready."""
+        """An approval to stop a workload or a Service without a ready pod ends when its pods become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))
         item = self.admin.create(self.workload("Deployment", "chat", 2, gpus=0))
         until("its pods exist", lambda: self.status(item).get("replicas") == 2)
@@ -400,7 +400,7 @@ class RolloutStory(Team):
         self.note = "the approver is asked about the outage"
 
     def lowest_ordinal(self):
-        """An autoscaler removes the highest ordinals of a parallel StatefulSet, even if they are its only ready pods."""
+        """An autoscaler removes the highest ordinals of a parallel StatefulSet, even if only they are ready."""
         item, scaler = self.workload("StatefulSet", "chat", 3, gpus=0), self.scaler_of("chat", 3)
         item["spec"]["podManagementPolicy"] = "Parallel"
         scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"

@@ -4,7 +4,7 @@ import functools
 import re
 
 from api import make, require, until
-from team import Team, patiently
+from team import Team
 
 
 class TogetherStory(Team):

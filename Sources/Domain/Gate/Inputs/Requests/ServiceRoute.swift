@@ -12,7 +12,7 @@ package struct ServiceRoute: Sendable, Hashable {
 
     package init(_ object: JSONValue, of kind: TargetKind) { (self.kind, self.object) = (kind, object) }
 
-    var title: String { "\(kind.name) \(EffectSearch.name(of: object))" }
+    var title: String { "\(kind.name) \(PodView(object).name)" }
 
     /// The names or the numbers of the ports that it uses of a Service in its namespace; empty if it does not route to that.
     func ports(of service: String) -> [JSONValue] {
