@@ -115,7 +115,8 @@ METHODS = {
         later-surge shared-minimum autoscaled-return exact-room exact-deletion shorter-grace undone-set returned-set
         returned-pods slow-return named-surge loosened-reload parallel-deletions widened-reload
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
-        injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set
+        injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
+        shrunk-task
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -139,7 +139,18 @@ class RolloutStory(Team):
         self.waits(lambda: self.agent.patch(single, {"spec": {"replicas": 2}}))
 
     def slow_undo(self):
-        self.full_undo(grace=35)
+        """The missing pod starts while those of the failed release terminate, so it needs room beside them."""
+        item, single = self.server("chat", 4, grace=35), self.server("single", 1)
+        self.set_image(self.admin, item)
+        until("the rollout is stuck", lambda: self.status(item).get("updatedReplicas") == 2)
+        self.waits(lambda: self.set_image(self.agent, single))
+        self.pass_second()
+        until("the replaced pod is gone", lambda: self.observer.existing(self.name, "chat") == 5)
+        self.waits(lambda: self.set_image(self.agent, item, 1))
+        self.admin.delete(single)
+        until("there is room", lambda: not self.observer.existing(self.name, "single"))
+        self.pass_second()
+        self.set_image(self.agent, item, 1)
 
     def early_growth(self):
         def scale(name, size):
@@ -158,8 +169,8 @@ class RolloutStory(Team):
         task = self.request("shrink-first", changes=changes)
         until("the task succeeds", lambda: self.status(task)["phase"] == "Succeeded", seconds=180, every=2)
 
-    def full_undo(self, grace=1):
-        item, single = self.server("chat", 4, grace), self.server("single", 1)
+    def full_undo(self):
+        item, single = self.server("chat", 4), self.server("single", 1)
         self.set_image(self.admin, item)
         until("the rollout is stuck", lambda: self.status(item).get("updatedReplicas") == 2)
         self.waits(lambda: self.set_image(self.agent, single))
@@ -248,22 +259,44 @@ class RolloutStory(Team):
     def larger_revision(self):
         self.waits(self.scale_stuck(old_gpus=3))
 
-    def shrunk_undo(self, kind="Deployment", size=1, gpus=5):
-        """A failed release has fewer GPUs. The pods that still have the earlier size count once in its undo."""
+    def fail_shrinking(self, kind, size, gpus, **strategy):
+        """A person releases a bad image with one GPU for each pod. Returns the workload, with its earlier template."""
         item, spec = self.server("chat", size, kind=kind, gpus=gpus), self.workload(kind, "chat", size, 1)["spec"]
         spec["template"]["spec"]["containers"][0]["image"] += "-bad"
         spec["template"]["spec"]["terminationGracePeriodSeconds"] = 1
-        self.admin.patch(item, {"spec": spec})
+        self.admin.patch(item, {"spec": spec | ({"strategy": {"rollingUpdate": strategy}} if strategy else {})})
+        new = 2 if strategy.get("maxSurge") and strategy.get("maxUnavailable") else 1
 
         def is_stuck():
             pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
             status = self.status(item)
-            is_shown = status.get("updatedReplicas") == 1 and status["replicas"] == len(pods)
-            return is_shown and any("-bad" in str(pod["spec"]) and pod["status"]["phase"] == "Running" for pod in pods)
+            is_shown = status.get("updatedReplicas") == new and status["replicas"] == len(pods)
+            return is_shown and all(pod["status"]["phase"] == "Running" for pod in pods)
 
         until("the rollout is stuck", is_stuck)
+        return item
+
+    def shrunk_undo(self, kind="Deployment", size=1, gpus=5, **strategy):
+        """The pods that still have the earlier size count once in the undo."""
+        self.fail_shrinking(kind, size, gpus, **strategy)
         text = self.kubectl("rollout", "undo", f"{kind}/chat")
         require("rolled back" in text, text)
+
+    def shrunk_trio(self):
+        self.shrunk_undo(size=3, gpus=2, maxSurge=1, maxUnavailable=1)
+
+    def shrunk_in_place(self):
+        self.shrunk_undo(size=3, gpus=2, maxSurge=0, maxUnavailable=1)
+
+    def shrunk_task(self):
+        """A task makes the same undo. Another template of that size needs room beside the old pods."""
+        item = self.fail_shrinking("Deployment", 1, 5)
+        other = json.loads(json.dumps(item["spec"]["template"]).replace("model:1", "model:3"))
+        self.waits(lambda: self.agent.patch(item, {"spec": {"template": other}}))
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}
+        containers = {"template": {"spec": {"containers": item["spec"]["template"]["spec"]["containers"]}}}
+        task = self.request("undo", changes=[{"name": "chat", "target": target, "spec": containers}])
+        until("the task has succeeded", lambda: self.status(task)["phase"] == "Succeeded", 150)
 
     def shrunk_pair(self):
         self.shrunk_undo(size=2, gpus=2)

@@ -1,12 +1,30 @@
 import JSON
+import KubeCore
 
 /// The GPUs that a workload takes while its old and new pods run together.
 extension WorkloadChange {
     /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
     var surgeGPUs: Int {
         if change.isReplacedWhileStopping { return most.before.gpusOutside }
-        if most.after.gpusOutside <= most.before.gpusOutside, change.isUndoWithinRollout { return 0 }
+        if let undoSurgeGPUs { return undoSurgeGPUs }
+        // A Deployment can start new pods beside those that the totals take for them.
+        let kept: Int = change.kind == .deployment && keptPods > 0 ? Int(clamping: countedGPUs.kept) : 0
         return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
+            + kept
+    }
+
+    /// For the return to a revision that still runs, which starts only the missing pods. Nil if it needs the room of any rollout.
+    private var undoSurgeGPUs: Int? {
+        guard change.isUndoWithinRollout else { return nil }
+        let (kept, outdated): ([PodView], [PodView]) = change.podsByTemplate
+        let missing: Int = max(0, (change.after?["replicas"].podCount ?? 0) - kept.count)
+        guard missing > 0, change.keepsOldPods else {
+            // A Deployment removes unready pods first. Otherwise, it replaces its outdated ones in steps.
+            let isDirect: Bool = missing == 0 || (kept.allSatisfy(\.isReady) && !outdated.contains(where: \.isReady))
+            return isDirect || most.after.gpusOutside <= most.before.gpusOutside ? 0 : nil
+        }
+        let held: Int128 = present?.pods.value(of: .count(.gpus)) ?? 0
+        return max(0, Int(clamping: held - countedGPUs.after) + most.after.gpusOutside(ofPods: missing))
     }
 
     /// For more replicas within the range of an autoscaler: the GPUs of that range that stay unused. Nil for any other change.
@@ -74,14 +92,31 @@ extension WorkloadChange {
 
 extension GateContext {
     /// The GPUs outside of pools of each pod of a Deployment or a StatefulSet that is not terminating. They can differ during a rollout.
-    func podGPUs(of id: WorkloadID, in namespace: String, _ pools: PoolRoom) -> [Int] {
+    func podGPUs(of id: WorkloadID, in namespace: String, _ pools: PoolRoom, withTerminating: Bool = false) -> [Int] {
         guard let objects = commitments.existing[namespace]?.workloads else { return [] }
         let own: [PodRecord] = objects.pods.values.filter {
-            $0.until == nil && $0.stopsWithin == nil && [$0.owner, $0.owner.flatMap(objects.owner)].contains(id)
+            $0.until == nil && (withTerminating || $0.stopsWithin == nil)
+                && [$0.owner, $0.owner.flatMap(objects.owner)].contains(id)
         }
         return Dictionary(grouping: own, by: \.template.set).flatMap { set, pods -> [Int] in
             Array(repeating: min(size(ofPod: set, in: namespace, pools).gpusOutside, 1 << 20), count: pods.count)
         }
+    }
+
+    /// The pods from before an unfinished rollout that have at least the GPUs of one pod of this size.
+    func earlierPods(of change: TargetChange, asLargeAs size: WorkloadSize, in namespace: String, _ pools: PoolRoom)
+        -> Int
+    {
+        // A StatefulSet reuses the ordinal of a terminating pod.
+        let gpus: [Int] = podGPUs(
+            of: WorkloadID(change.kind, change.target), in: namespace, pools,
+            withTerminating: change.kind == .statefulSet)
+        let count: Int = gpus.count { $0 >= size.gpusOutside(ofPods: 1) }
+        // If the pods of the present template are as large, a webhook adds GPUs, and will add them to the new ones too.
+        let status: JSONValue? = change.state.status
+        let hasSmaller: Bool =
+            count < status?["replicas"].podCount ?? 0 || status?["updatedReplicas"].podCount ?? 0 == 0
+        return hasSmaller ? min(size.pods, count) : 0
     }
 
     func size(ofPod set: PodSet, in namespace: String, _ pools: PoolRoom) -> WorkloadSize {

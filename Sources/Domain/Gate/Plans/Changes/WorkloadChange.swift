@@ -49,7 +49,7 @@ final class WorkloadChange: Sendable {
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
     let surplusPods: NamespaceWorkloads.SurplusPods?
-    /// For the return to a revision with more GPUs: the pods that still have that size.
+    /// For a template with more GPUs: the pods of an earlier revision that have as many already.
     let keptPods: Int
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
@@ -155,14 +155,13 @@ final class WorkloadChange: Sendable {
         let startsPods: Bool =
             raises || change.after?["replicas"].podCount ?? 0 > change.before?["replicas"].podCount ?? 0
             || change.state.minReplicasAfter ?? 0 > change.state.replicas ?? .max || change.leavesRecreate
-        let isReturn: Bool =
+        let enlargesPods: Bool =
             change.changesTemplate && change.before?["replicas"] == change.after?["replicas"]
             && old?.replicas?.most == new?.replicas?.most && most.after.gpusOutside > most.before.gpusOutside
-            && (change.kind == .statefulSet || change.isUndoWithinRollout)
-        let kept: Int = isReturn ? min(most.after.pods, change.podsWithNewTemplate) : 0
-        keptPods = kept
+        keptPods =
+            enlargesPods ? context.earlierPods(of: change, asLargeAs: most.after, in: request.namespace, pools) : 0
         let neighbors: NamespaceWorkloads? =
-            startsPods && kept == 0 && present?.hasPods == true
+            startsPods && present?.hasPods == true
             ? context.commitments.existing[request.namespace]?.workloads : nil
         surplusPods = neighbors?.surplusPods(
             of: WorkloadID(change.kind, change.target), growingFrom: most.before.pods, to: most.after.pods)

@@ -97,12 +97,18 @@ extension TargetChange {
     }
 
     /// The pods that an undo keeps. Zero if the pods or the revisions were not read.
-    var podsWithNewTemplate: Int {
+    var podsWithNewTemplate: Int { podsByTemplate.new.count }
+
+    /// The active pods that have the template after the change, and the others.
+    var podsByTemplate: (new: [PodView], outdated: [PodView]) {
         guard let query = revisionQuery, case .found(let revisions)? = state.neighbors.answers[query],
             case .found(let pods)? = state.neighbors.answers[.pods(query.labels)]
-        else { return 0 }
+        else { return ([], []) }
         let names: Set<String> = WorkloadRevisions(revisions, ownedBy: targetUID ?? "").names(with: after?["template"])
-        return pods.map(PodView.init).count { $0.isActive && names.contains($0.revision ?? "") }
+        let active: [PodView] = pods.map(PodView.init).filter(\.isActive)
+        return (
+            active.filter { names.contains($0.revision ?? "") }, active.filter { !names.contains($0.revision ?? "") }
+        )
     }
 
     /// A rolling Deployment does not wait for its terminating pods, so with a long grace period all of them can run beside the new ones.

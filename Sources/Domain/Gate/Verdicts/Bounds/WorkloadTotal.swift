@@ -105,9 +105,15 @@ struct WorkloadTotal {
 }
 
 extension WorkloadChange {
+    /// The GPUs that the totals have for it after the change, and those of `keptPods` that they leave out.
+    var countedGPUs: (after: Int128, kept: Int128) {
+        let values = counts(.count(.gpus), keepingPods: false)
+        return (values.after, values.kept)
+    }
+
     /// What the workload counts before and after the change, with the pods that it has.
     fileprivate func counts(_ measure: Measure, keepingPods: Bool, isRollback: Bool = false) -> (
-        before: Int128, after: Int128, increase: Int128
+        before: Int128, after: Int128, increase: Int128, kept: Int128
     ) {
         func value(_ size: WorkloadSize) -> Int128 { WorkloadAmount(size).value(of: measure) }
         let estimated = value(most.before)
@@ -122,9 +128,9 @@ extension WorkloadChange {
         if !raises { old = max(old, new) }
         // Helm writes all autoscalers concurrently, so the room that one frees can come too late for another.
         if keepingPods, scaler != nil { new = max(old, new, betweenWrites.map(value) ?? 0) }
-        guard let present else { return (old, new, new - old) }
+        guard let present else { return (old, new, new - old, 0) }
         // Its top owner already counts with this object's previous size, so only the increase is added.
-        guard present.place != nil else { return (0, max(0, new - old), max(0, new - old)) }
+        guard present.place != nil else { return (0, max(0, new - old), max(0, new - old), 0) }
         // The estimates give the difference. The pods give the level: they can be more than the definition knows, or
         // run on cheaper nodes than it has to assume.
         var level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
@@ -139,7 +145,7 @@ extension WorkloadChange {
         // What the kept pods have beyond the present template is in the level, and the new estimate has it too.
         let kept: Int128 = min(max(0, level), max(0, new - old) * Int128(keptPods) / Int128(max(1, most.after.pods)))
         let after = max(min(floor, before), new + level - kept)
-        return (before, after, keepingPods ? max(new - old, after - before) : new - old)
+        return (before, after, keepingPods ? max(new - old, after - before) : new - old, kept)
     }
 }
 
