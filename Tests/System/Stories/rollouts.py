@@ -316,6 +316,17 @@ class RolloutStory(Team):
         why = " ".join(self.interlock("why", task, check=False).split())
         require("can exceed the limit of 7" in why, why)
 
+    def taken_room(self):
+        """A rollout is approved for another reason, and somebody takes its room before it is sent."""
+        item, other, spec = self.server("chat", 2), self.server("search", 1), image(2)
+        spec["template"]["spec"]["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        send = functools.partial(self.agent.patch, item, {"spec": spec}, media="strategic-merge-patch+json")
+        self.admit(make("AgentTask", self.refused(send, "db"), self.name))
+        self.admin.patch(other, {"spec": {"replicas": 4}})
+        until("the room is taken", lambda: self.status(other).get("readyReplicas") == 4)
+        self.admit(make("AgentTask", self.refused(send, "can exceed the limit of 7"), self.name))
+        patiently(send)
+
     def partitioned_growth(self):
         """Below its partition, a StatefulSet creates pods from the earlier template."""
         item, spec = self.server("chat", 1, kind="StatefulSet", gpus=2), image(1)

@@ -106,6 +106,15 @@ extension GateInput {
         }
     }
 
+    /// The same for an approved change, if others have taken the room since its approvers saw it.
+    package func unseenSurge(beyond plan: PlanStatus, _ admitted: VerdictStatus?) -> String? {
+        let isShown: Bool =
+            admitted?.rules.contains { $0.code == Finding.surgeCode } == true
+            || plan.explanation?.cause.contains(Finding.surgeWords) == true
+        guard !isShown, !request.isApprovedRollback, !context.policies.audits(request) else { return nil }
+        return surge(beyondLimitsOf: enforcedPolicies).map { BuiltInRules.approval(because: $0).0.message }
+    }
+
     /// The same for the rollback that its approval covers.
     var lackOfRoomForRollback: [String] {
         guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true

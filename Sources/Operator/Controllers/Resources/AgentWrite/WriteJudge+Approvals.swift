@@ -112,7 +112,8 @@ extension WriteJudge {
         let change: ChangeRequest = request(of: task, for: changes, by: whole)
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
-        guard let loss = input.harm(beyond: plan, admittedAt: task.status.admission?.at) else { return nil }
+        let harm: String? = input.harm(beyond: plan, admittedAt: task.status.admission?.at)
+        guard let loss = harm ?? input.unseenSurge(beyond: plan, task.status.verdict) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status
@@ -147,6 +148,8 @@ extension WriteJudge {
         if let end = priced.laterEnd(thanIn: plan) { return end }
         let present: GateInput = try snapshot.evaluate(step: request, of: plan)
         if let loss = present.loss(beyond: plan, admittedAt: status.admission?.at) { return loss }
+        // A command that has begun is better finished.
+        if !status.hasBegunWrites, let surge = present.unseenSurge(beyond: plan, status.verdict) { return surge }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 

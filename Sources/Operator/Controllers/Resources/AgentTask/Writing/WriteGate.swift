@@ -122,7 +122,8 @@ struct WriteGate: Sendable {
         return judge(try await withNeighbors(changes, of: task), at: now) { request, snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             if let cause = input.harm(beyond: plan, admittedAt: task.status.admission?.at) { return .differs(cause) }
-            if task.status.verdict?.decision != .requireApproval, let message = input.lackOfRoom {
+            let isApproved: Bool = task.status.verdict?.decision == .requireApproval
+            if let message = isApproved ? input.unseenSurge(beyond: plan, task.status.verdict) : input.lackOfRoom {
                 return .held(message)
             }
             return task.status.verdict.flatMap(input.unseenPreemption).map(WriteResult.held)
