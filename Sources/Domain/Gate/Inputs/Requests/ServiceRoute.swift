@@ -9,6 +9,8 @@ package struct ServiceRoute: Sendable, Hashable {
 
     let kind: TargetKind
     let object: JSONValue
+    /// The last time that its rules can have changed; nil if that is unknown.
+    var changedAt: Timestamp?
 
     package init(_ object: JSONValue, of kind: TargetKind) { (self.kind, self.object) = (kind, object) }
 
@@ -36,8 +38,7 @@ package struct ServiceRoute: Sendable, Hashable {
 
     /// Whether somebody can have pointed it at a Service after that time. That traffic is then theirs, whoever owns the Service.
     func mayHaveChanged(since start: Timestamp?) -> Bool {
-        guard let start, let last = FieldWriter.all(of: object).filter({ $0.owns(["spec"]) }).compactMap(\.time).max()
-        else { return true }
-        return start < last
+        guard let start, let changedAt else { return true }
+        return start < changedAt
     }
 }

@@ -6,11 +6,16 @@ import KubeCore
 extension EffectSearch {
     /// Those that route to a Service and will stay.
     mutating func routes(to service: String) -> [ServiceRoute] {
-        ServiceRoute.kinds.flatMap { kind in (answer(to: .all(kind)) ?? []).map { ServiceRoute($0, of: kind) } }.filter
-        {
-            !$0.ports(of: service).isEmpty && $0.object[path: "metadata", "deletionTimestamp"] == nil
-                && !change.isRolledBack(with: $0.object)
+        var routes: [ServiceRoute] = []
+        for kind in ServiceRoute.kinds {
+            for object in answer(to: .all(kind)) ?? [] where object[path: "metadata", "deletionTimestamp"] == nil {
+                var route = ServiceRoute(object, of: kind)
+                guard !route.ports(of: service).isEmpty, !change.isRolledBack(with: object) else { continue }
+                route.changedAt = FieldWriter.all(of: object).filter { $0.owns(["spec"]) }.compactMap(\.time).max()
+                routes.append(route)
+            }
         }
+        return routes
     }
 
     /// A route refers to a port of the target by its name or its number, and fails when that is gone.
