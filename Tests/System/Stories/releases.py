@@ -409,6 +409,17 @@ class ChartStory(ReleaseStory):
         self.expect("context deadline", "upgrade", "web", self.chart, "--atomic", "--timeout", "15s")
         require(self.admin.get(first)["spec"]["replicas"] == 3, "the release was not rolled back")
 
+    def growing_sibling(self):
+        """The approver accepts the surge of one workload, so it does not deny the growth of the next."""
+        servers = [self.workload("Deployment", name, 2) for name in "ab"]
+        self.save(*servers)
+        self.install_under_limit(6)
+        servers[0]["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        # Helm writes all Deployments at once, and this kind after them.
+        late = self.workload("StatefulSet", "c", 1)
+        self.save(*servers, late, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
     def traded_room(self):
         servers = [self.workload("Deployment", name, 1) for name in "ab"]
         self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))

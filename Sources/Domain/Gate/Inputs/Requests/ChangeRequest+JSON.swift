@@ -13,6 +13,7 @@ extension ChangeRequest {
         members["requesterGroups"] = requesterGroups?.json
         if isRequesterUnknowable { members["isRequesterUnknowable"] = true }
         if isApprovedRollback { members["isApprovedRollback"] = true }
+        if hasAcceptedSurge { members["hasAcceptedSurge"] = true }
         if isClusterScoped { members["isClusterScoped"] = true }
         if !coEditors.isEmpty { members["coEditors"] = coEditors.json }
         members["agent"] = agent?.json
@@ -38,6 +39,7 @@ extension ChangeRequest {
             unavailable: try members.decode("unavailable", default: []))
         isRequesterUnknowable = try members.decode("isRequesterUnknowable", default: false)
         isApprovedRollback = try members.decode("isApprovedRollback", default: false)
+        hasAcceptedSurge = try members.decode("hasAcceptedSurge", default: false)
         isClusterScoped = try members.decode("isClusterScoped", default: false)
         source = try members.decodeIfPresent("source")
         coEditors = try members.decode("coEditors", default: [])

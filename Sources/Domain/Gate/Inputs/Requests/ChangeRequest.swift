@@ -35,6 +35,8 @@ public struct ChangeRequest: Sendable, Hashable {
     package var isManifest: Bool = false
     /// Whether it takes back a failed Helm command, as the approval of that command allows.
     package var isApprovedRollback: Bool = false
+    /// Whether it is a write of a request whose approvers have accepted that rollouts exceed a GPU limit.
+    package var hasAcceptedSurge: Bool = false
     /// Whether it is a direct write to an object outside of all namespaces. `namespace` is then one of its agent's.
     package var isClusterScoped: Bool = false
     /// Whether it is a direct write for which no task exists. `task` then is the one that would be created for it.

@@ -126,7 +126,10 @@ struct WorkloadSurvey: Sendable {
         for tree in trees { sums[tree.namespace] = tree.sums(&pools, prices: context.prices) }
         let namespace: String = request?.namespace ?? ""
         // Helm restores its objects in no useful order, so a stuck rollout would deny the very command that ends it.
-        if request?.isApprovedRollback == true, let objects = context.commitments.existing[namespace]?.workloads {
+        // Nor may the rollout of one approved write deny the next one.
+        if let request, request.isApprovedRollback || request.hasAcceptedSurge,
+            let objects = context.commitments.existing[namespace]?.workloads
+        {
             sums[namespace]?.removeSurplusPods(of: objects)
         }
         let present = targets.map { $0.flatMap { sums[namespace]?.workloads[$0] } }

@@ -108,10 +108,9 @@ extension GateInput {
 
     /// The same for an approved change, if others have taken the room since its approvers saw it.
     package func unseenSurge(beyond plan: PlanStatus, _ admitted: VerdictStatus?) -> String? {
-        let isShown: Bool =
-            admitted?.rules.contains { $0.code == Finding.surgeCode } == true
-            || plan.explanation?.cause.contains(Finding.surgeWords) == true
-        guard !isShown, !request.isApprovedRollback, !context.policies.audits(request) else { return nil }
+        guard !plan.showsSurge(admitted), !request.isApprovedRollback, !context.policies.audits(request) else {
+            return nil
+        }
         return surge(beyondLimitsOf: enforcedPolicies).map { BuiltInRules.approval(because: $0).0.message }
     }
 
@@ -147,6 +146,12 @@ extension OwnChanges {
 }
 
 extension PlanStatus {
+    /// Whether it says that the extra pods of rollouts can exceed a GPU limit.
+    package func showsSurge(_ verdict: VerdictStatus?) -> Bool {
+        verdict?.rules.contains { $0.code == Finding.surgeCode } == true
+            || explanation?.cause.contains(Finding.surgeWords) == true
+    }
+
     /// Without what autoscalers do to it.
     fileprivate func writes(to workload: TargetChange) -> [PlannedChange] {
         changes.filter { $0.kind == workload.kind && $0.target == workload.target && !$0.name.contains("/") }

@@ -127,6 +127,7 @@ extension WriteJudge {
         var request: ChangeRequest = pipeline.admission.request(of: task, for: changes)
         // Use the user and groups of this request, which may have changed since the plan.
         (request.requester, request.requesterGroups) = (write.review.user, write.review.groups)
+        request.hasAcceptedSurge = task.status.plan?.showsSurge(task.status.verdict) == true
         return request
     }
 
