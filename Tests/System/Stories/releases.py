@@ -1229,6 +1229,20 @@ class ChartStory(ReleaseStory):
         self.expect("exceed the limit of 4", "upgrade", "web", self.chart, "--atomic", "--timeout", "10s")
         require("pending-rollback" not in self.helm("history", "web"), "the release is left pending")
 
+    def uninstall_gpus(self):
+        """The limit has room for one hook of an uninstall at a time."""
+        first, last = self.workload("Job", "first", size=1), self.workload("Deployment", "last", size=1)
+        for hook, event in (first, "pre-delete"), (last, "post-delete"):
+            hook["metadata"]["annotations"] = {"helm.sh/hook": event, "helm.sh/hook-delete-policy": "hook-succeeded"}
+        self.save(self.workload("Deployment", "a", 2), first, last)
+        self.install_under_limit(4)
+        self.helm("uninstall", "web")
+        for task in sorted(self.tasks(), key=lambda task: not task["metadata"]["name"].startswith("helm-")):
+            self.admit(task)
+        with self.finishing("first", self.pass_second):
+            text = self.helm("uninstall", "web")
+        require('release "web" uninstalled' in text, f"helm uninstall: {text}")
+
     def gpu_hook(self):
         """The limit has room for only one version of the hook at a time."""
         hook = self.workload("Deployment", "warm", size=1, gpus=2)

@@ -53,10 +53,15 @@ extension TargetChange {
 }
 
 extension ChangeRequest {
-    /// Whether a change counts toward limits only when it is written. A rollback runs after all other writes, or never.
+    /// Whether a change counts toward limits only when it is written. A rollback runs after all other writes, or never. The last hooks
+    /// of an uninstall run when its deletions have made room, and must not take that of its first hooks, which are judged separately.
     func defers(_ change: TargetChange) -> Bool {
-        change.name.hasPrefix(HelmRollback.writePrefix) && changes.count { $0.through == nil } > 1
+        let isRollback: Bool =
+            change.name.hasPrefix(HelmRollback.writePrefix)
             && changes.contains { $0.name == change.stepName && $0.isOnlyInRollback }
+        let followsUninstall: Bool =
+            change.createsHook && change.state.annotations[WrittenContent.hookAnnotation] == "post-delete"
+        return (isRollback || followsUninstall) && changes.count { $0.through == nil } > 1
     }
 
     /// Whether it is a rollback's change of a workload that the totals count already, with its size after the other writes.
