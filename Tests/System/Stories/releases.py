@@ -760,9 +760,12 @@ class ChartStory(ReleaseStory):
         hook = self.workload("Deployment", "warm", size=1, gpus=2)
         hook["metadata"]["annotations"] = {"helm.sh/hook": "post-rollback"}
         self.expect_return((1, 4), hook)
+        self.expect_payer("warm")
+
+    def expect_payer(self, hook):
         ledgers = self.admin.send("GET", "/apis/interlock.dev/v1alpha1/spendledgers")["items"]
         entries = [entry for ledger in ledgers for entry in ledger.get("status", {}).get("workloads", [])]
-        payers = [entry.get("agent") for entry in entries if (entry["namespace"], entry["name"]) == (self.name, "warm")]
+        payers = [entry.get("agent") for entry in entries if (entry["namespace"], entry["name"]) == (self.name, hook)]
         require(payers == ["bot"], f"the payers of the hook are {payers}")
 
     def early_hook(self):
@@ -1233,7 +1236,7 @@ class ChartStory(ReleaseStory):
         """The limit has room for one hook of an uninstall at a time."""
         first, last = self.workload("Job", "first", size=1), self.workload("Deployment", "last", size=1)
         for hook, event in (first, "pre-delete"), (last, "post-delete"):
-            hook["metadata"]["annotations"] = {"helm.sh/hook": event, "helm.sh/hook-delete-policy": "hook-succeeded"}
+            hook["metadata"]["annotations"] = {"helm.sh/hook": event}
         self.save(self.workload("Deployment", "a", 2), first, last)
         self.install_under_limit(4)
         self.helm("uninstall", "web")
@@ -1242,6 +1245,7 @@ class ChartStory(ReleaseStory):
         with self.finishing("first", self.pass_second):
             text = self.helm("uninstall", "web")
         require('release "web" uninstalled' in text, f"helm uninstall: {text}")
+        self.expect_payer("last")
 
     def gpu_hook(self):
         """The limit has room for only one version of the hook at a time."""

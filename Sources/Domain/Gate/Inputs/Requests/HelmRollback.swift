@@ -50,6 +50,11 @@ extension TargetChange {
     }
 
     var isOnlyInRollback: Bool { HelmRollback.includes(direct?.verb, named: name) }
+
+    /// Whether it creates a hook that Helm runs only after the deletions of an uninstall.
+    package var createsLastHook: Bool {
+        createsHook && state.annotations[WrittenContent.hookAnnotation] == "post-delete"
+    }
 }
 
 extension ChangeRequest {
@@ -59,9 +64,7 @@ extension ChangeRequest {
         let isRollback: Bool =
             change.name.hasPrefix(HelmRollback.writePrefix)
             && changes.contains { $0.name == change.stepName && $0.isOnlyInRollback }
-        let followsUninstall: Bool =
-            change.createsHook && change.state.annotations[WrittenContent.hookAnnotation] == "post-delete"
-        return (isRollback || followsUninstall) && changes.count { $0.through == nil } > 1
+        return (isRollback || change.createsLastHook) && changes.count { $0.through == nil } > 1
     }
 
     /// Whether it is a rollback's change of a workload that the totals count already, with its size after the other writes.

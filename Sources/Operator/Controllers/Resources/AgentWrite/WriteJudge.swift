@@ -192,7 +192,13 @@ struct WriteJudge: Sendable {
             try await WorkloadLeaseReconciler(pipeline: pipeline).recordTakeovers(ofWorkloadsScaledIn: request)
         }
         let earlier = try await openTask(for: write)
-        if let earlier, let verdict = try await use(earlier, for: write, changes: request.changes) { return verdict }
+        if let earlier {
+            let isDeferred: Bool = request.changes[0].createsLastHook && earlier.spec.writes.count > 1
+            let verdict: WriteVerdict? =
+                try await isDeferred
+                ? use(earlier, forLastHook: request, of: write) : use(earlier, for: write, changes: request.changes)
+            if let verdict { return verdict }
+        }
         let telemetry = context.cluster.telemetryRules(ofAgent: write.task.spec.agent, in: write.namespace)
         if let policy = telemetry.first(where: \.rule.isRequired)?.policy {
             return WriteVerdict(

@@ -131,15 +131,28 @@ extension WriteJudge {
     ) {
         try await context.grantTurns.lock(of: write.namespace).withLock {
             let (verdict, input) = try await admit(request, of: write)
-            if verdict.outcome == .approvalNeeded, let input {
-                if context.cluster.workloadLedger.current == nil {
-                    try await pipeline.ledgers.createWorkloadLedger(ifNeededBy: input, isApproved: false)
-                }
-                try await pipeline.ledgers.updateWorkloads { list in
-                    _ = list.admit(input, isApproved: false, jobs: [AgentWrite.name: write.review.key.name])
-                }
-            }
+            if verdict.outcome == .approvalNeeded, let input { try await record(hook: input, of: write) }
             return (verdict, input)
+        }
+    }
+
+    /// The same for the last hook of an uninstall, which is a step of its task. An agent can give that annotation to any workload.
+    func use(_ task: AgentTask, forLastHook request: ChangeRequest, of write: AgentWrite) async throws -> WriteVerdict?
+    {
+        try await context.grantTurns.lock(of: write.namespace).withLock {
+            let input: GateInput = try pipeline.ledgers.evaluate(request, at: context.now())
+            let verdict: WriteVerdict? = try await use(task, for: write, changes: request.changes)
+            if verdict?.passes == true, !write.review.isDryRun { try await record(hook: input, of: write) }
+            return verdict
+        }
+    }
+
+    private func record(hook input: GateInput, of write: AgentWrite) async throws {
+        if context.cluster.workloadLedger.current == nil {
+            try await pipeline.ledgers.createWorkloadLedger(ifNeededBy: input, isApproved: false)
+        }
+        try await pipeline.ledgers.updateWorkloads { list in
+            _ = list.admit(input, isApproved: false, jobs: [AgentWrite.name: write.review.key.name])
         }
     }
 }
