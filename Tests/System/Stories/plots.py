@@ -116,7 +116,7 @@ METHODS = {
         returned-pods slow-return named-surge loosened-reload parallel-deletions widened-reload
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
-        shrunk-task taken-room
+        shrunk-task taken-room defaulted-sidecar
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

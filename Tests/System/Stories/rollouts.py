@@ -385,8 +385,9 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.patch(item, patch), "only ready pod")
         self.note = "only the write that stops the last pod has waited"
 
-    def inject_gpu(self):
-        sidecar = {"name": "proxy", "image": "example.com/proxy:1", "resources": {"limits": {"nvidia.com/gpu": "1"}}}
+    def inject_sidecar(self, gpus=1):
+        limits = {"nvidia.com/gpu": str(gpus)} if gpus else {}
+        sidecar = {"name": "proxy", "image": "example.com/proxy:1", "resources": {"limits": limits}}
         patch = [{"op": "add", "path": "/spec/containers/-", "value": sidecar}]
         self.owned.append(self.world.inject(self.name, {"role": "chat"}, patch))
         probe, path = self.workload("Pod", "chat", gpus=0), f"/api/v1/namespaces/{self.name}/pods?dryRun=All"
@@ -394,7 +395,7 @@ class RolloutStory(Team):
 
     def injected_gpus(self, gpus=1):
         """A webhook gives each pod a GPU that its template does not show, so a limit cannot count the new pods."""
-        self.inject_gpu()
+        self.inject_sidecar()
         item = self.admin.create(self.workload("Deployment", "chat", 2, gpus))
         until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
         words = "its pods have more than their template"
@@ -408,7 +409,7 @@ class RolloutStory(Team):
 
     def injected_runs(self):
         """The same for a further run of a CronJob, for its schedule, and for a wider Job."""
-        self.inject_gpu()
+        self.inject_sidecar()
         item = self.workload("CronJob", "chat", 1)
         item["spec"].update(schedule="0 2 29 2 *", concurrencyPolicy="Allow")
         item["spec"]["jobTemplate"]["spec"]["activeDeadlineSeconds"] = 600
@@ -420,6 +421,14 @@ class RolloutStory(Team):
         self.refused(lambda: self.agent.create(job), words)
         self.refused(lambda: self.agent.patch(item, {"spec": {"schedule": "0 3 29 2 *"}}), words)
         self.refused(lambda: self.agent.patch(make("Job", "first", self.name), {"spec": {"parallelism": 2}}), words)
+
+    def defaulted_sidecar(self):
+        """A LimitRange gives a GPU to an injected container that asks for none."""
+        limits = [{"type": "Container", "max": {"nvidia.com/gpu": "1"}}]
+        self.admin.create(make("LimitRange", "most", self.name, spec={"limits": limits}))
+        self.inject_sidecar(gpus=0)
+        item = self.server("chat", 2)
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}), "more than their template")
 
     def hidden_gpus(self):
         self.injected_gpus(gpus=0)

@@ -5,6 +5,7 @@ import KubeCore
 /// Limits and prices count new pods by their template. If a webhook gives them further GPUs, only the pods that run can show that.
 extension EffectSearch {
     mutating func searchInjectedGPUs(in namespace: String, _ context: GateContext) {
+        guard !hasOnlyEarlierDefaults() else { return }
         let pools = PoolRoom(context.commitments)
         for (id, pods) in extendedWorkloads {
             let running: [Int] = context.podGPUs(of: id, in: namespace, pools)
@@ -18,6 +19,18 @@ extension EffectSearch {
             guard template?.unknownGPUs == nil, least > template?.gpus ?? 0 else { continue }
             add(.unknown, "can start more GPUs than this plan counts, as its pods have more than their template")
         }
+    }
+
+    /// Pods also have more GPUs than their template if a LimitRange has lowered its default since. They then have no further container.
+    mutating func hasOnlyEarlierDefaults() -> Bool {
+        guard change.state.containerDefaults.hasDevices,
+            !change.state.neighbors.answers.isEmpty || change.targetUID != nil,
+            !extendedWorkloads.isEmpty
+        else { return false }
+        let template: PodView = PodView.template(in: change.before ?? change.after)
+        return answer(to: .pods(template.labels))?.allSatisfy {
+            PodView($0).containerSpecs.count <= template.containerSpecs.count
+        } == true
     }
 
     /// The workloads of which the change can start further pods, each with the number of pods that must all be larger than the template.

@@ -51,6 +51,8 @@ struct EffectSearch {
             searchAdoption()
             searchOverlap()
         }
+        // The search for injected GPUs comes later, when nothing can be read any more.
+        _ = hasOnlyEarlierDefaults()
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherTransitions.isEmpty, !change.state.neighbors.answers.isEmpty,
             found.isEmpty
