@@ -25,11 +25,7 @@ extension OwnChanges {
 
     /// Notes that a new workload joins a Service that works without it; nil if it does not. Nothing else shows that after the other
     /// workloads are gone.
-    var joining: History.Step? {
-        let joins: Bool =
-            change.before == nil && decoded.found.contains { $0.effect.text.hasPrefix(PlannedEffect.joining) }
-        return joins ? step(joiningName) : nil
-    }
+    var joining: History.Step? { change.before == nil && decoded.joinsService ? step(joiningName) : nil }
 
     var hasJoinedService: Bool { steps(of: .revert).contains { $0.name == joiningName } }
 

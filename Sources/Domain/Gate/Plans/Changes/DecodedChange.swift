@@ -36,6 +36,7 @@ final class DecodedChange: @unchecked Sendable {
     var earlierPods: Int = 0
     /// For a pool that is mixed before or after the change.
     private(set) var machines: MachineChange?
+    private(set) var joinsService: Bool = false
     /// The paths of the fields that are not known to be harmless.
     private(set) var unlisted: [String] = []
     /// Boxed, because most changes have none and a Terraform plan has thousands of changes.
@@ -118,6 +119,7 @@ final class DecodedChange: @unchecked Sendable {
         let search = EffectSearch(OwnChanges(decoded: self, request: request, context: context))
         if search.isCleanup, change.direct?.otherFields.isEmpty ?? true { actions.append((.cleanup, [])) }
         (found, assumption, repair, runObstacle) = (search.found, search.assumption, search.repair, search.runObstacle)
+        joinsService = search.joinsService
         accompaniesRepair = accompaniesRepair(with: found)
         // Under `spec.allow`, nothing passes that no action names.
         if change.operation != .delete, context.policies.needsAction(for: change, of: request) {

@@ -5,9 +5,8 @@ import KubeCore
 /// Limits and prices count new pods by their template. If a webhook gives them further GPUs, only the pods that run can show that.
 extension EffectSearch {
     mutating func searchInjectedGPUs(in namespace: String, _ context: GateContext) {
-        guard !hasOnlyEarlierDefaults() else { return }
-        let pools = PoolRoom(context.commitments)
-        for (id, pods) in extendedWorkloads {
+        for (id, pods) in extendedWorkloads where !hasOnlyEarlierDefaults {
+            let pools = PoolRoom(context.commitments)
             let running: [Int] = context.podGPUs(of: id, in: namespace, pools)
             guard running.count >= pods, let least = running.min(), least > 0 else { continue }
             let shapes = kinds.shapes(of: change)
@@ -21,16 +20,22 @@ extension EffectSearch {
         }
     }
 
-    /// Pods also have more GPUs than their template if a LimitRange has lowered its default since. They then have no further container.
-    mutating func hasOnlyEarlierDefaults() -> Bool {
+    /// The pods that `hasOnlyEarlierDefaults` needs; nil unless a LimitRange gives them GPUs.
+    var defaultedPods: Neighbors.Query? {
         guard change.state.containerDefaults.hasDevices,
             !change.state.neighbors.answers.isEmpty || change.targetUID != nil,
             !extendedWorkloads.isEmpty
-        else { return false }
-        let template: PodView = PodView.template(in: change.before ?? change.after)
-        return answer(to: .pods(template.labels))?.allSatisfy {
-            PodView($0).containerSpecs.count <= template.containerSpecs.count
-        } == true
+        else { return nil }
+        return .pods(PodView.template(in: change.before ?? change.after).labels)
+    }
+
+    /// Pods also have more GPUs than their template if a LimitRange has lowered its default since. They then have no further container.
+    private var hasOnlyEarlierDefaults: Bool {
+        guard let query = defaultedPods, case .found(let pods)? = change.state.neighbors.answers[query] else {
+            return false
+        }
+        let containers: Int = PodView.template(in: change.before ?? change.after).containerSpecs.count
+        return pods.allSatisfy { PodView($0).containerSpecs.count <= containers }
     }
 
     /// The workloads of which the change can start further pods, each with the number of pods that must all be larger than the template.

@@ -160,7 +160,8 @@ extension EffectSearch {
             else { continue }
             let name: String = Self.name(of: service)
             if selector.selects(new) {
-                add(.accessGained, PlannedEffect.joining + name)
+                add(.accessGained, "gets a part of the traffic of Service \(name)")
+                joinsService = true
             } else {
                 add(.workLost, "takes pods out of Service \(name)", isOwnWork: change.isRolledBack(with: service))
             }
@@ -185,11 +186,6 @@ extension EffectSearch {
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
     }
-}
-
-extension PlannedEffect {
-    /// Begins the text for pods that join a working Service.
-    static let joining: String = "gets a part of the traffic of Service "
 }
 
 extension [String: String] {

@@ -18,6 +18,8 @@ struct EffectSearch {
     private(set) var repair: Repair?
     /// For a Job with the template of a CronJob: why it may not run now.
     var runObstacle: String?
+    /// Whether its pods join a Service that works without them.
+    var joinsService: Bool = false
     private(set) var emptiedServices: [EmptiedService] = []
     /// What other changes must know about this one.
     var transition: PodTransition?
@@ -51,8 +53,7 @@ struct EffectSearch {
             searchAdoption()
             searchOverlap()
         }
-        // The search for injected GPUs comes later, when nothing can be read any more.
-        _ = hasOnlyEarlierDefaults()
+        if let defaultedPods { _ = answer(to: defaultedPods) }
         // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
         if !unasked.isEmpty, !change.state.otherTransitions.isEmpty, !change.state.neighbors.answers.isEmpty,
             found.isEmpty
