@@ -5,15 +5,20 @@ import KubeClient
 import KubeCore
 
 extension ClusterSession {
-    /// Whether the cluster serves MutatingAdmissionPolicy. Throws if it is too old for the validating policies.
-    func servesMutatingPolicies() async throws -> Bool {
-        var kinds: [String] = []
+    /// Empty if the cluster does not have that version of a group. Every user may ask.
+    func servedKinds(of apiVersion: String) async throws -> [String] {
         do throws(APIError) {
-            let served = try await client.raw("GET", "/apis/admissionregistration.k8s.io/v1")
-            kinds = (served["resources"]?.arrayValue ?? []).compactMap { $0["kind"]?.stringValue }
+            let served: JSONValue = try await client.raw("GET", "/apis/\(apiVersion)")
+            return (served["resources"]?.arrayValue ?? []).compactMap { $0["kind"]?.stringValue }
         } catch {
             guard error.isNotFound else { throw error }
+            return []
         }
+    }
+
+    /// Whether the cluster serves MutatingAdmissionPolicy. Throws if it is too old for the validating policies.
+    func servesMutatingPolicies() async throws -> Bool {
+        let kinds: [String] = try await servedKinds(of: "admissionregistration.k8s.io/v1")
         guard kinds.contains("ValidatingAdmissionPolicy") else {
             throw ClientError(
                 .conflict,

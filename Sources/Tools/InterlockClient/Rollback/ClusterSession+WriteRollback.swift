@@ -50,7 +50,9 @@ extension ClusterSession {
         }
         let service = TargetKind(group: "", name: "Service")
         var routes: [ServiceRoute] = []
-        for kind in ServiceRoute.kinds where try await lists.isServed(kind) {
+        // The API server also forbids the list of a kind that it does not have.
+        let served: [String] = try await servedKinds(of: "\(ServiceRoute.gatewayGroup)/v1")
+        for kind in ServiceRoute.kinds where kind.group != ServiceRoute.gatewayGroup || served.contains(kind.name) {
             routes += try await fates([kind]).compactMap(\.then).map { ServiceRoute($0, of: kind) }
         }
         let objections: [String: String] = RollbackTraffic(
@@ -229,17 +231,6 @@ extension ClusterSession {
 private struct ReadableLists {
     let client: APIClient
     var known: [[String]: [JSONValue]?] = [:]
-
-    /// The API server also forbids the list of a kind that it does not have.
-    func isServed(_ kind: TargetKind) async throws -> Bool {
-        do throws(APIError) {
-            let served: JSONValue = try await client.raw("GET", "/apis/\(kind.group)/v1")
-            return served["resources"]?.arrayValue?.contains { $0["kind"] == .string(kind.name) } == true
-        } catch {
-            guard error.isNotFound else { throw error }
-            return false
-        }
-    }
 
     /// Nil if the user may not list them.
     mutating func objects(of kind: TargetKind, in namespace: String) async throws -> [JSONValue]? {

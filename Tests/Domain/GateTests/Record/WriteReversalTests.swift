@@ -210,7 +210,8 @@ struct WriteReversalTests {
             let ingress: JSONValue = ["spec": ["defaultBackend": ["service": ["name": "web"]]]]
             return RollbackTraffic(
                 workloads: workloads, services: [(service("new"), then)],
-                routes: hasIngress ? [ServiceRoute(ingress, of: .ingress)] : []
+                routes: hasIngress
+                    ? [ServiceRoute(ingress, of: TargetKind(group: "networking.k8s.io", name: "Ingress"))] : []
             ).objections.keys.sorted()
         }
         let (new, old, idle) = (workload("new"), workload("old"), workload("old", replicas: 0))

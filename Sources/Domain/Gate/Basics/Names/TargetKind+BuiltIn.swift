@@ -8,7 +8,7 @@ extension TargetKind {
     static let replicaSet: TargetKind = TargetKind(group: "apps", name: "ReplicaSet")
     static let daemonSet: TargetKind = TargetKind(group: "apps", name: "DaemonSet")
     package static let cronJob: TargetKind = TargetKind(group: "batch", name: "CronJob")
-    package static let ingress: TargetKind = TargetKind(group: "networking.k8s.io", name: "Ingress")
+    static let ingress: TargetKind = TargetKind(group: "networking.k8s.io", name: "Ingress")
 }
 
 extension TargetKind {

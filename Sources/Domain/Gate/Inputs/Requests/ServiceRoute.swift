@@ -4,8 +4,9 @@ import KubeCore
 
 /// An Ingress or a route of the Gateway API, which sends traffic to Services.
 package struct ServiceRoute: Sendable, Hashable {
+    package static let gatewayGroup: String = "gateway.networking.k8s.io"
     package static let kinds: [TargetKind] =
-        [.ingress] + ["HTTPRoute", "GRPCRoute"].map { TargetKind(group: "gateway.networking.k8s.io", name: $0) }
+        [.ingress] + ["HTTPRoute", "GRPCRoute"].map { TargetKind(group: gatewayGroup, name: $0) }
 
     let kind: TargetKind
     let object: JSONValue
