@@ -51,9 +51,9 @@ extension TargetChange {
 
     var isOnlyInRollback: Bool { HelmRollback.includes(direct?.verb, named: name) }
 
-    /// Whether it creates a hook that Helm runs only after the deletions of an uninstall.
-    package var createsLastHook: Bool {
-        createsHook && state.annotations[WrittenContent.hookAnnotation] == "post-delete"
+    /// Whether it creates a hook that Helm runs only after the other writes of an uninstall.
+    package func isDeferredHook(amongWrites count: @autoclosure () -> Int) -> Bool {
+        createsHook && state.annotations[WrittenContent.hookAnnotation] == "post-delete" && count() > 1
     }
 }
 
@@ -64,7 +64,8 @@ extension ChangeRequest {
         let isRollback: Bool =
             change.name.hasPrefix(HelmRollback.writePrefix)
             && changes.contains { $0.name == change.stepName && $0.isOnlyInRollback }
-        return (isRollback || change.createsLastHook) && changes.count { $0.through == nil } > 1
+        func writes() -> Int { changes.count { $0.through == nil } }
+        return (isRollback && writes() > 1) || change.isDeferredHook(amongWrites: writes())
     }
 
     /// Whether it is a rollback's change of a workload that the totals count already, with its size after the other writes.

@@ -193,7 +193,7 @@ struct WriteJudge: Sendable {
         }
         let earlier = try await openTask(for: write)
         if let earlier {
-            let isDeferred: Bool = request.changes[0].createsLastHook && earlier.spec.writes.count > 1
+            let isDeferred: Bool = request.changes[0].isDeferredHook(amongWrites: earlier.spec.writes.count)
             let verdict: WriteVerdict? =
                 try await isDeferred
                 ? use(earlier, forLastHook: request, of: write) : use(earlier, for: write, changes: request.changes)

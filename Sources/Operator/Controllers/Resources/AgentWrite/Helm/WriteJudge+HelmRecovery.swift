@@ -73,55 +73,12 @@ extension WriteJudge {
         let policies: PolicySet = context.cluster.policySetNow
         // If a deleted autoscaler returns, the write of its workload answers for the replicas that the upgrade has added.
         let parts: [TargetChange] = part.verb == .update ? changes.filter { $0.stepName == change.name } : [change]
-        let deletesVolume: Bool = parts.contains(where: policies.deletesVolume)
+        let followUp = HelmFollowUp(
+            part: part, target: target, change: change, policies: policies, failedObjectives: objectives,
+            deletesHook: deletesHook, mayRunAgain: mayRunAgain,
+            deletesVolume: parts.contains(where: policies.deletesVolume))
         return context.cluster.tasks.store.objects(in: write.namespace).lazy.compactMap(\.value).first { task in
-            // A rollback that deletes an autoscaler also resets the replicas of its workload, or deletes that with them.
-            let adding: RequestedWrite? = objectives.contains(task.spec.objective) ? task.scaler(undoneBy: change) : nil
-            let scaler: RequestedWrite? = adding.flatMap {
-                part.verb == .update && (!deletesVolume || $0.name.hasPrefix(HelmRollback.volumePrefix)) ? $0 : nil
-            }
-            guard write.isRequester(of: task), task.status.verdict?.decision == .requireApproval, !task.spec.suspend,
-                !task.metadata.isBeingDeleted,
-                [.applying, .succeeded].contains(task.status.phase) || task.status.hasFailedHalfway,
-                task.status.observedGeneration == task.metadata.generation,
-                let requested = task.write(to: target, asHook: deletesHook || change.isHelmHook) ?? task.hook(
-                    deletedBy: part) ?? scaler,
-                let admitted = task.admitted(requested),
-                let step = task.status.steps.first(where: { $0.name == requested.name }),
-                let start = step.startedAt ?? task.status.admission?.at,
-                now - start < WriteMachine.timeout.duration
-            else { return false }
-            if scaler != nil, change.isOnlyScale { return true }
-            let restoration: String? =
-                task.spec.writes.first { $0.isOnlyInRollback && $0.target.isSameObject(as: target) }?.name
-            let isRestored: Bool =
-                task.status.admission?.targets.contains { $0.change == restoration && part.hasResult(of: $0) } == true
-            let shown: PlannedChange? = task.status.plan?.changes.first { $0.name == restoration }
-            let shownSize: JSONValue? = shown?.differences.first { $0.path == "/spec/replicas" }?.from
-            let harmsAddedReplicas: Bool = policies.harmsAddedReplicas(
-                change, beyond: [admitted.startingReplicas, requested.replicas, shownSize])
-            let showsLoss: Bool =
-                isRestored && !harmsAddedReplicas && shown?.effects.contains { $0.type == .dataLost } == true
-            let hasFailed: Bool = objectives.contains(task.spec.objective)
-            let showsHookLoss: Bool =
-                requested.createsHook
-                && task.status.plan?.showsDeletion(ofHook: part, in: step, hasFailed: hasFailed) == true
-            if deletesVolume, scaler == nil, !showsLoss, !showsHookLoss {
-                return hasFailed && requested.name.hasPrefix(HelmRollback.volumePrefix)
-                    && step.attempts > 0
-                    && part.reverses(
-                        requested, admitted: admitted, ignoringScale: part.verb == .delete && adding != nil)
-            }
-            if requested.createsHook, deletesHook { return true }
-            let planned: String? = task.status.plan?.changes.first(where: part.isPlanned)?.name
-            if mayRunAgain, task.status.steps.contains(where: { $0.name == planned && $0.attempts > 0 }) { return true }
-            guard hasFailed else { return false }
-            let ignoresScale: Bool =
-                adding != nil || (part.verb != .delete && (change.mostReplicas != nil || !harmsAddedReplicas))
-            return task.spec.writes.contains { $0.name == planned && ($0.createsHook || $0.isOnlyInRollback) }
-                || part.reverses(requested, admitted: admitted, ignoringScale: ignoresScale)
-                || (showsLoss && requested.isOnlyInRollback && change.isOnlyScale)
-                || (isRestored && part.follows(requested, admitted: admitted, ignoringScale: ignoresScale))
+            write.isRequester(of: task) && followUp.isIncluded(in: task, at: now)
         }
     }
 
@@ -154,29 +111,5 @@ extension WriteJudge {
         try await pipeline.ledgers.updateWorkloads { list in
             _ = list.admit(input, isApproved: false, jobs: [AgentWrite.name: write.review.key.name])
         }
-    }
-}
-
-extension AgentTask {
-    /// An ordinary object that becomes a hook has two writes.
-    fileprivate func write(to target: ChangeTarget, asHook: Bool) -> RequestedWrite? {
-        let all: [RequestedWrite] = spec.writes.filter { $0.target.isSameObject(as: target) }
-        return all.first { asHook && $0.createsHook } ?? all.first
-    }
-
-    fileprivate func scaler(undoneBy scale: TargetChange) -> RequestedWrite? {
-        let name: String? = status.plan?.scaler(addingPodsRemovedBy: scale)
-        return status.steps.contains { $0.name == name && $0.attempts > 0 }
-            ? spec.writes.first { $0.name == name } : nil
-    }
-
-    fileprivate func hook(deletedBy deletion: ObjectWrite) -> RequestedWrite? {
-        spec.writes.first { write in
-            admitted(write).map { deletion.deletesRenamedHook(of: write, admitted: $0) } == true
-        }
-    }
-
-    func admitted(_ write: RequestedWrite) -> AdmittedTarget? {
-        status.admission?.targets.first { $0.change == write.name }
     }
 }
