@@ -334,6 +334,22 @@ class RepairStory(RolloutStory):
         self.person.create(nightly)
         return spec
 
+    def gpu_schedule(self, gpus):
+        nightly = self.workload("CronJob", "nightly", 1, gpus)
+        nightly["spec"] |= {"schedule": "0 3 29 2 *", "concurrencyPolicy": "Forbid"}
+        nightly["spec"]["jobTemplate"]["spec"]["activeDeadlineSeconds"] = 600
+        self.person.create(nightly)
+        self.pass_second()
+        return json.loads(self.kubectl("create", "job", "once", "--from=cronjob/nightly", "--dry-run=client", "-ojson"))
+
+    def kept_schedule(self):
+        """A person's run does not take the place of the scheduled one, which Kubernetes can start beside it."""
+        server = self.server("chat", 2)
+        self.person.create(self.gpu_schedule(2))
+        until("it runs", lambda: self.ready_pods("nightly"))
+        self.pass_second()
+        self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 3}}), "8 GPUs")
+
     def suspended_run(self):
         """A task suspends a CronJob itself, so its run must not wait for somebody to resume it."""
         start = change_of(make("Job", "once", self.name, spec=self.exclusive_job())) | {"operation": "Run"}

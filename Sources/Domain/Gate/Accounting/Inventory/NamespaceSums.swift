@@ -13,6 +13,8 @@ struct NamespaceSums: Sendable {
         var hasPods: Bool = false
         /// Its largest size by its definition, as if it had no pods yet; nil if it has no such estimate.
         var estimate: WorkloadAmount?
+        /// For a CronJob: the part of that estimate which none of its scheduled runs uses now.
+        var idle: WorkloadAmount = .zero
         var pool: ObjectKey?
         var gpusOnPool: Int = 0
         var time: WorkloadTime = .lasting
@@ -102,8 +104,24 @@ struct NamespaceSums: Sendable {
             own.time = .lasting
             own.isActive = branch.queue == nil
         }
-        for child in branch.children.sorted() { Self.add(sum(child, in: tree, &pools, prices), to: &own) }
+        var (scheduled, manual): (WorkloadAmount, WorkloadAmount) = (.zero, .zero)
+        for child in branch.children.sorted() {
+            let subtree: Subtree = sum(child, in: tree, &pools, prices)
+            Self.add(subtree, to: &own)
+            guard id.kind == .cronJob else { continue }
+            // The Jobs that agents have started are no children of it, whatever their names.
+            if id.includes(named: child.name) {
+                scheduled += subtree.workload.whole
+            } else {
+                manual += subtree.workload.whole
+            }
+        }
         if let shape = branch.shape { estimate(shape, of: id, branch, in: tree, &own, &pools, prices) }
+        // Kubernetes starts the scheduled runs beside the others, whatever the concurrency policy.
+        if id.kind == .cronJob, let estimate = own.workload.estimate {
+            own.workload.idle = estimate.beyond(scheduled)
+            own.workload.whole = own.workload.whole.atLeast(estimate + manual)
+        }
         if id.kind == .pod, !branch.pods.isEmpty { own.workload.estimate = own.workload.pods }
         own.workload.hasPods = !own.pods.isEmpty
         own.workload.isWaiting = own.queue != nil && !own.isActive
