@@ -98,7 +98,8 @@ METHODS = {
         run-template full-quota reverted-replica rolled-back-replica lost-gpus grpc-probe crashing-release
         untried-template stopped-release remembered-revision attempted-repair unreported-outage undone-task
         corrected-task retried-release manual-rollout moving-task removing-task stuck-set needed-settings
-        edited-creation own-run added-deadline double-run suspended-run kept-schedule changed-template replaced-run raised-creation
+        edited-creation own-run added-deadline double-run suspended-run kept-schedule
+        crowded-run crowded-task changed-template replaced-run raised-creation
         created-overlap approved-overlap parallel-runs
     """,
     "rollback": """

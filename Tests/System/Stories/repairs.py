@@ -350,6 +350,24 @@ class RepairStory(RolloutStory):
         self.pass_second()
         self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 3}}), "8 GPUs")
 
+    def crowded_run(self):
+        """A person can approve the run of an idle CronJob that has no room beside its next scheduled run."""
+        job = self.gpu_schedule(4)
+        other = json.loads(json.dumps(job).replace("model:1", "other:1"))
+        other["metadata"] = {"name": "other", "namespace": self.name}
+        self.refused(lambda: self.agent.create(other), "An approval cannot override")
+        self.admit(make("AgentTask", self.refused(lambda: self.agent.create(job), "up to 9 GPUs"), self.name))
+        patiently(lambda: self.agent.create(job))
+
+    def crowded_task(self):
+        start = change_of(make("Job", "once", self.name, spec=self.gpu_schedule(4)["spec"])) | {"operation": "Run"}
+        spec = {"agent": "bot", "objective": "Run it by hand", "justification": "It has failed"}
+        task = make("AgentTask", "by-hand", self.name, spec=spec | {"changes": [start | {"name": "start"}]})
+        patiently(lambda: self.agent.create(task))
+        until("it asks", lambda: self.status(task).get("phase") == "AwaitingApproval", 100)
+        self.admit(task)
+        until("it runs", lambda: self.observer.running(self.name, "nightly"))
+
     def suspended_run(self):
         """A task suspends a CronJob itself, so its run must not wait for somebody to resume it."""
         start = change_of(make("Job", "once", self.name, spec=self.exclusive_job())) | {"operation": "Run"}

@@ -66,6 +66,18 @@ struct NamespaceSums: Sendable {
         shares[place].unknown = UnknownAmount()
     }
 
+    /// Takes GPUs that a CronJob does not use now out of its share.
+    ///
+    /// - Returns: their own share; nil if there are none.
+    mutating func removeIdleGPUs(of cronJob: WorkloadID, atMost run: WorkloadAmount) -> WorkloadShare? {
+        guard let workload = workloads[cronJob], let place = workload.place else { return nil }
+        let idle = WorkloadAmount(gpuUnits: min(run.gpuUnits, workload.idle.gpuUnits))
+        guard idle != .zero else { return nil }
+        workloads[cronJob]?.idle = workload.idle.beyond(idle)
+        shares[place].whole = shares[place].whole.beyond(idle)
+        return WorkloadShare(traits: shares[place].traits, whole: idle, pods: .zero, unknown: UnknownAmount())
+    }
+
     /// Leaves out the pods that are terminating, and the extra pods of rollouts.
     mutating func removeSurplusPods(of objects: NamespaceWorkloads) {
         let shapes: [WorkloadID: WorkloadShape] = objects.shapes

@@ -9,6 +9,9 @@ struct WorkloadSurvey: Sendable {
     private(set) var reloaded: [WorkloadChange] = []
     /// The workloads that the request leaves as they are, by namespace.
     private var others: [String: [WorkloadShare]] = [:]
+    /// The idle GPUs of the CronJobs that the request runs by hand. Their schedules may not start before such a run has ended, so
+    /// limits treat them as the extra pods of a rollout, which a person can approve.
+    private var idleSchedules: [String: [WorkloadShare]] = [:]
     private(set) var pools: PoolRoom
     /// See `GateContext.grantRates`.
     private(set) var grantRates: [GrantSums.Side: [ObjectKey: Money]] = [:]
@@ -132,6 +135,16 @@ struct WorkloadSurvey: Sendable {
         {
             sums[namespace]?.removeSurplusPods(of: objects)
         }
+        for run in request?.changes ?? [] where run.operation == .run {
+            guard let id = run.cronJobsOfRun.first.map({ WorkloadID(.cronJob, PodView($0).name) }),
+                !targets.contains(id)
+            else { continue }
+            let shape: WorkloadShape? = context.policies.workloadKinds.shapes(of: run).after
+            let size = WorkloadSize(of: shape, in: namespace, pools, prices: context.prices)
+            if let share = sums[namespace]?.removeIdleGPUs(of: id, atMost: WorkloadAmount(size)) {
+                idleSchedules[namespace, default: []].append(share)
+            }
+        }
         let present = targets.map { $0.flatMap { sums[namespace]?.workloads[$0] } }
         for case let id? in targets { sums[namespace]?.remove(id) }
         for case let workload? in present { pools.release(workload.gpusOnPool, of: workload.pool) }
@@ -147,6 +160,24 @@ struct WorkloadSurvey: Sendable {
     /// Calls `body` for the other workloads that count toward a policy, with the amount that counts.
     func forEachOther(
         of policy: CompiledPolicy, for scope: SpendScope = .all, in context: GateContext,
+        _ body: (_ namespace: String, WorkloadShare.Traits, WorkloadAmount, UnknownAmount) -> Void
+    ) {
+        forEach(among: others, of: policy, for: scope, in: context, body)
+    }
+
+    /// See `idleSchedules`.
+    func idleGPUs(of policy: CompiledPolicy, for scope: SpendScope, in context: GateContext) -> Int {
+        var gpus: Int = 0
+        forEach(among: idleSchedules, of: policy, for: scope, in: context) { namespace, traits, amount, _ in
+            guard scope.counts(namespace: namespace, agent: traits.agent, task: traits.task) else { return }
+            gpus += Int(clamping: amount.value(of: .count(.gpus)))
+        }
+        return gpus
+    }
+
+    private func forEach(
+        among others: [String: [WorkloadShare]], of policy: CompiledPolicy, for scope: SpendScope,
+        in context: GateContext,
         _ body: (_ namespace: String, WorkloadShare.Traits, WorkloadAmount, UnknownAmount) -> Void
     ) {
         guard !others.isEmpty, policy.countsPods(context.policies.workloadKinds) else { return }

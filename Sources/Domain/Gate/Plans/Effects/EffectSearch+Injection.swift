@@ -52,7 +52,7 @@ extension EffectSearch {
             return grows && status?["updatedReplicas"].podCount ?? 0 > 0
                 ? [(id, status?["replicas"].podCount ?? 0)] : []
         case .job where change.before == nil:
-            return cronJobsOfRun.map { (WorkloadID(.cronJob, Self.name(of: $0)), 1) }
+            return change.cronJobsOfRun.map { (WorkloadID(.cronJob, Self.name(of: $0)), 1) }
         case .job: return rises("parallelism") ? [(id, 1)] : []
         case .cronJob:
             let (old, new) = (change.before?["jobTemplate"]?["spec"], change.after?["jobTemplate"]?["spec"])

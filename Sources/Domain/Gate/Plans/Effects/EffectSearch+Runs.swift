@@ -4,19 +4,14 @@ import KubeCore
 
 /// Recognizes a new Job as a run of a CronJob. A task cannot give its Job an owner, so one without can be a run of any.
 extension EffectSearch {
-    /// What the API server sets in a Job, but not in the template of a CronJob. Kueue suspends a new Job.
-    private static let jobDefaults: [String: [JSONValue]] = [
-        "/backoffLimit": [6, 2_147_483_647], "/completionMode": ["NonIndexed"], "/completions": [1],
-        "/manualSelector": [false], "/parallelism": [1],
-        "/podReplacementPolicy": ["TerminatingOrFailed", "Failed"], "/suspend": [false, true],
-    ]
-
     /// Kubernetes applies the concurrency policy of a CronJob only to the Jobs that its schedule starts.
     mutating func searchOverlap() {
-        for cronJob in candidateCronJobs where cronJob[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow" {
+        for cronJob in change.candidateCronJobs where cronJob[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow" {
             // The work of a grant is its agent's to lose.
             if change.state.grantedUIDs?.contains(cronJob.objectUID) == true { continue }
-            guard ownerOfNewJob != nil || hasSpec(of: cronJob), let jobs = answer(to: .jobs) else { continue }
+            guard change.ownerOfNewJob != nil || change.hasSpec(of: cronJob), let jobs = answer(to: .jobs) else {
+                continue
+            }
             let own: [JSONValue] = Self.runs(of: cronJob, among: jobs)
             let rest: String = "of CronJob \(Self.list([Self.name(of: cronJob)])), which allows no concurrent runs"
             if own.contains(where: { !$0.isFinishedJob }) {
@@ -41,27 +36,10 @@ extension EffectSearch {
 
     /// Whether the action `Repair` covers it. A suspended CronJob is often a template that only a person should start.
     mutating func isRunOfCronJob() -> Bool {
-        let cronJobs: [JSONValue] = cronJobsOfRun.filter(hasMetadata)
+        let cronJobs: [JSONValue] = change.cronJobsOfRun.filter(hasMetadata)
         if cronJobs.contains(where: { $0[path: "spec", "suspend"] != true }) { return true }
         runObstacle = cronJobs.first.map { "CronJob \(Self.name(of: $0)) is suspended" }
         return false
-    }
-
-    /// The CronJobs whose template a new Job has.
-    var cronJobsOfRun: [JSONValue] { candidateCronJobs.filter(hasSpec) }
-
-    private var ownerOfNewJob: JSONValue? {
-        change.direct?.otherFields.first {
-            $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/name")
-        }?.to
-    }
-
-    private var candidateCronJobs: [JSONValue] {
-        guard change.kind == .job else { return [] }
-        let owner: JSONValue? = ownerOfNewJob
-        return change.state.neighbors.objects(of: .cronJob).filter {
-            owner == nil || $0[path: "metadata", "name"] == owner
-        }
     }
 
     /// The status of a CronJob does not list the Jobs that were started by hand, and it does not own those of tasks.
@@ -81,21 +59,6 @@ extension EffectSearch {
         return jobs.filter { job in job.owners.contains { $0.uid == cronJob.objectUID } || resembles(job) }
     }
 
-    private func hasSpec(of cronJob: JSONValue) -> Bool {
-        guard let template = cronJob[path: "spec", "jobTemplate"] else { return false }
-        let original: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
-        var written: JSONValue? = original
-        let isOfTask: Bool = change.operation == .run && change.direct == nil
-        if isOfTask { written = written?.objectValue.map { .object(JobTemplate.prepared($0, on: nil)) } }
-        return JSONDifference.between(before: written, after: change.after).allSatisfy {
-            // Where the author has left it out, a task and the API server fill in different values.
-            if isOfTask, $0.path.hasSuffix("/terminationMessagePolicy") { return true }
-            // A policy can require an end that the template does not have.
-            return original?[String($0.path.dropFirst())] == nil
-                && ($0.path == "/activeDeadlineSeconds" || Self.jobDefaults[$0.path]?.contains($0.to ?? .null) == true)
-        }
-    }
-
     private func hasMetadata(of cronJob: JSONValue) -> Bool {
         // A Job without labels gets those of its pods.
         let sources: [JSONValue?] = [
@@ -104,6 +67,47 @@ extension EffectSearch {
         return (change.direct?.otherFields ?? []).allSatisfy { field in
             UnderstoodFields.isStartOfCronJob(field, decoded) || field.path == PlannedLease.annotationPath
                 || sources.contains { source in FieldPath(field.path).steps.reduce(source) { $0?[$1] } == field.to }
+        }
+    }
+}
+
+extension TargetChange {
+    /// What the API server sets in a Job, but not in the template of a CronJob. Kueue suspends a new Job.
+    private static let jobDefaults: [String: [JSONValue]] = [
+        "/backoffLimit": [6, 2_147_483_647], "/completionMode": ["NonIndexed"], "/completions": [1],
+        "/manualSelector": [false], "/parallelism": [1],
+        "/podReplacementPolicy": ["TerminatingOrFailed", "Failed"], "/suspend": [false, true],
+    ]
+
+    /// The CronJobs whose template a new Job has.
+    var cronJobsOfRun: [JSONValue] { candidateCronJobs.filter(hasSpec) }
+
+    fileprivate var ownerOfNewJob: JSONValue? {
+        direct?.otherFields.first {
+            $0.path.hasPrefix("/metadata/ownerReferences/") && $0.path.hasSuffix("/name")
+        }?.to
+    }
+
+    fileprivate var candidateCronJobs: [JSONValue] {
+        guard kind == .job else { return [] }
+        let owner: JSONValue? = ownerOfNewJob
+        return state.neighbors.objects(of: .cronJob).filter {
+            owner == nil || $0[path: "metadata", "name"] == owner
+        }
+    }
+
+    fileprivate func hasSpec(of cronJob: JSONValue) -> Bool {
+        guard let template = cronJob[path: "spec", "jobTemplate"] else { return false }
+        let original: JSONValue? = WrittenContent.of(new: template, kind: .job)["spec"]
+        var written: JSONValue? = original
+        let isOfTask: Bool = operation == .run && direct == nil
+        if isOfTask { written = written?.objectValue.map { .object(JobTemplate.prepared($0, on: nil)) } }
+        return JSONDifference.between(before: written, after: after).allSatisfy {
+            // Where the author has left it out, a task and the API server fill in different values.
+            if isOfTask, $0.path.hasSuffix("/terminationMessagePolicy") { return true }
+            // A policy can require an end that the template does not have.
+            return original?[String($0.path.dropFirst())] == nil
+                && ($0.path == "/activeDeadlineSeconds" || Self.jobDefaults[$0.path]?.contains($0.to ?? .null) == true)
         }
     }
 }

@@ -30,7 +30,10 @@ extension GateInput {
                                 namespace: request.namespace, agent: $0.counted?.agent, task: $0.counted?.task))
                 }
                 guard !own.isEmpty else { continue }
-                let extra: Int = own.reduce(gpusOfOtherRollouts(under: policy, in: scope)) { $0 + extraGPUs($1) }
+                let others: Int =
+                    gpusOfOtherRollouts(under: policy, in: scope)
+                    + workloads.idleGPUs(of: policy, for: scope, in: context)
+                let extra: Int = own.reduce(others) { $0 + extraGPUs($1) }
                 let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
                 // No limit denies replicas within an autoscaler's range, although a person may have given its room to others.
                 let unused: [Int] = own.compactMap(\.unusedRangeGPUs)

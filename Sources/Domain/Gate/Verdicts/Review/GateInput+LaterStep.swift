@@ -99,7 +99,7 @@ extension GateInput {
     }
 
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
-    package var lackOfRoom: String? {
+    var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }
         return (surge(beyondLimitsOf: enforcedPolicies) ?? surgeBeyondGrant).map {
             BuiltInRules.approval(because: $0).0.message
@@ -114,7 +114,15 @@ extension GateInput {
         return surge(beyondLimitsOf: enforcedPolicies).map { BuiltInRules.approval(because: $0).0.message }
     }
 
-    /// The same for the rollback that its approval covers.
+    /// The same for a step of a task, whether or not that was approved.
+    package func lackOfRoom(for task: AgentTaskStatus) -> String? {
+        guard task.verdict?.decision == .requireApproval, let plan = task.plan else { return lackOfRoom }
+        return unseenSurge(beyond: plan, task.verdict)
+    }
+
+    package var runsCronJob: Bool { request.changes.contains { !$0.cronJobsOfRun.isEmpty } }
+
+    /// Why the rollback that its approval covers may find no room.
     var lackOfRoomForRollback: [String] {
         guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true
         else { return [] }

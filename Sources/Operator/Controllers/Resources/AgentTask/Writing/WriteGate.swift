@@ -51,13 +51,16 @@ struct WriteGate: Sendable {
         }
         let confirmedAt = fresh?.at ?? context.now()
         if fresh == nil { try await confirm(task, for: prepared.purpose) }
-        if let objection = objection(to: prepared.changes, for: prepared.purpose) { return objection }
+        var changes: [TargetChange] = prepared.changes
+        // Limits need to know whether a Job is the run of a CronJob.
+        if case .job = write { changes = try await withNeighbors(changes, of: task).changes }
+        if let objection = objection(to: changes, for: prepared.purpose) { return objection }
         if fresh == nil, case .change(let change, _, _) = write, !change.target.kind.isOwn,
             let result = try await newHarm(of: prepared.changes, for: task, at: now)
         {
             return result
         }
-        if case .job = write, let result = try await obstacle(toRunning: prepared.changes, of: task, at: now) {
+        if case .job = write, let result = try await obstacle(toRunning: changes, of: task, at: now) {
             return result
         }
         if case .rollback = prepared.purpose, let result = try await lossOfRollback(prepared.changes, of: task, at: now)
@@ -122,10 +125,7 @@ struct WriteGate: Sendable {
         return judge(try await withNeighbors(changes, of: task), at: now) { request, snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             if let cause = input.harm(beyond: plan, admittedAt: task.status.admission?.at) { return .differs(cause) }
-            let isApproved: Bool = task.status.verdict?.decision == .requireApproval
-            if let message = isApproved ? input.unseenSurge(beyond: plan, task.status.verdict) : input.lackOfRoom {
-                return .held(message)
-            }
+            if let message = input.lackOfRoom(for: task.status) { return .held(message) }
             return task.status.verdict.flatMap(input.unseenPreemption).map(WriteResult.held)
         }
     }
@@ -141,7 +141,9 @@ struct WriteGate: Sendable {
         return judge(request, at: now) { request, snapshot throws(NotReady) in
             let input: GateInput = try snapshot.evaluate(step: request, of: plan)
             let loss: String? = input.loss(beyond: plan, admittedAt: task.status.admission?.at)
-            return (loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)).map(WriteResult.differs)
+            let cause: String? = loss ?? (mayBeRepair ? input.newRequirement(ofRunSince: verdict) : nil)
+            if let cause { return .differs(cause) }
+            return input.runsCronJob ? input.lackOfRoom(for: task.status).map(WriteResult.held) : nil
         }
     }
 
