@@ -70,7 +70,8 @@ METHODS = {
         reloaded-secret scaled-volumes autoscaled-volumes unscaled-volumes running-hook volume-hook scratch-hook
         new-hook failed-new-hook uninstall-hook adopted-volumes spread-pods unplanned-rollback immutable-field
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
-        added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus
+        added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
+        scaled-sibling
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """

@@ -420,6 +420,34 @@ class ChartStory(ReleaseStory):
         self.save(*servers, late, self.hook)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart)
 
+    def taken_upgrade(self):
+        """Somebody takes the room of an approved upgrade. It stops before its first write, and keeps its approval."""
+        server, other = self.workload("Deployment", "a", 1), make("Deployment", "other", self.name)
+        self.save(server)
+        self.install_under_limit(4)
+        server["spec"]["replicas"] = 3
+        self.save(server, self.role)
+        task = re.search(r"interlock wait (\S+)", self.helm("upgrade", "web", self.chart))[1]
+        self.admit(make("AgentTask", task, self.name))
+        self.person.patch(other, {"spec": {"replicas": 2}})
+        until("the room is taken", lambda: self.observer.running(self.name, "other") == 2)
+        self.pass_second()
+        require("exceed the limit of 4" in (text := self.helm("upgrade", "web", self.chart)), text)
+        require("failed" not in (history := run("helm", "history", "web", "-n", self.name)), history)
+        self.admin.patch(make("GuardPolicy", self.policy), {"spec": {"bounds": {"maxGPUs": 5}}})
+        until("the limit is raised", lambda: self.status(make("GuardPolicy", self.policy))["observedGeneration"] == 3)
+        require("STATUS: deployed" in (text := self.helm("upgrade", "web", self.chart)), text)
+
+    def scaled_sibling(self):
+        """An approved surge does not deny the scale-up of another workload either."""
+        server, late = self.workload("Deployment", "a", 2), self.workload("StatefulSet", "b", 2)
+        self.save(server, late)
+        self.install_under_limit(6)
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        late["spec"]["replicas"] = 3
+        self.save(server, late, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+
     def traded_room(self):
         servers = [self.workload("Deployment", name, 1) for name in "ab"]
         self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))

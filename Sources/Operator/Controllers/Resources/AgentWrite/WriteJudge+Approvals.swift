@@ -3,6 +3,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
+import Planning
 import Providers
 import Summaries
 
@@ -104,12 +105,7 @@ extension WriteJudge {
     /// - Returns: the reason; nil if the admission holds.
     func outdate(_ task: AgentTask, beforeCommand whole: AgentWrite) async throws -> String? {
         guard let plan = task.status.plan, !task.status.hasBegunWrites else { return nil }
-        var changes: [TargetChange] = []
-        for (write, requested) in zip(whole.parts, whole.task.spec.writes) {
-            guard let step = write.planned(among: plan.changes)?.name else { continue }
-            changes += whole.request.changes.filter { $0.stepName == requested.name }.map { task.planned($0, as: step) }
-        }
-        let change: ChangeRequest = request(of: task, for: changes, by: whole)
+        let change: ChangeRequest = request(of: task, forCommand: whole)
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
         let harm: String? = input.harm(beyond: plan, admittedAt: task.status.admission?.at)
@@ -121,6 +117,26 @@ extension WriteJudge {
         // After a conflict, the next attempt finds the same loss.
         _ = try await context.write(status, of: task)
         return loss
+    }
+
+    /// Why the policies would stop an admitted command halfway; nil if they would not. Its approval stays, because room can come back.
+    func objection(to task: AgentTask, beforeCommand whole: AgentWrite) throws -> String? {
+        guard !task.status.hasBegunWrites, let agent = admission.agent(of: task).known else { return nil }
+        var change: ChangeRequest = request(of: task, forCommand: whole)
+        change.agent = agent
+        let snapshot: Snapshot = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
+        let objection: WriteObjection? = try admission.objection(
+            to: try snapshot.evaluate(admitted: change), for: task.status.changing)
+        return objection.map { "AgentTask \(task.metadata.name) is admitted, but \($0.message)" }
+    }
+
+    private func request(of task: AgentTask, forCommand whole: AgentWrite) -> ChangeRequest {
+        var changes: [TargetChange] = []
+        for (write, requested) in zip(whole.parts, whole.task.spec.writes) {
+            guard let step = write.planned(among: task.status.plan?.changes ?? [])?.name else { continue }
+            changes += whole.request.changes.filter { $0.stepName == requested.name }.map { task.planned($0, as: step) }
+        }
+        return request(of: task, for: changes, by: whole)
     }
 
     private func request(of task: AgentTask, for changes: [TargetChange], by write: AgentWrite) -> ChangeRequest {

@@ -81,7 +81,11 @@ extension WriteJudge {
         var patience: Duration = Self.listPatience
         if let admitted = earlier, admitted.status.phase == .applying {
             try await waitForLists(within: &patience)
-            guard let loss = try await outdate(admitted, beforeCommand: whole) else { return nil }
+            guard let loss = try await outdate(admitted, beforeCommand: whole) else {
+                // Helm ignores the refusal of an uninstall's record.
+                guard planner.command != .uninstall else { return nil }
+                return try objection(to: admitted, beforeCommand: whole).map { WriteVerdict(.denied, because: $0) }
+            }
             (earlier, staleness) = (nil, "The approval of AgentTask \(admitted.metadata.name) is outdated: \(loss).")
         }
         let policies: PolicySet = context.cluster.policySetNow
