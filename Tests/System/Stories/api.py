@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 VERSIONS = {
     "apps/v1": "Deployment StatefulSet DaemonSet",
     "batch/v1": "Job CronJob",
-    "networking.k8s.io/v1": "Ingress",
+    "networking.k8s.io/v1": "Ingress NetworkPolicy",
     "policy/v1": "PodDisruptionBudget",
     "autoscaling/v2": "HorizontalPodAutoscaler",
     "rbac.authorization.k8s.io/v1": "Role RoleBinding ClusterRole ClusterRoleBinding",
@@ -34,6 +34,7 @@ PLURALS = {
     "GuardPolicy": "guardpolicies",
     "Ingress": "ingresses",
     "KWOKNodeClass": "kwoknodeclasses",
+    "NetworkPolicy": "networkpolicies",
 }
 # What went wrong in the background. It fails the run.
 crashes = []

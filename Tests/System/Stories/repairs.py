@@ -5,7 +5,7 @@ import json
 import time
 
 from api import make, require, run, seconds, timestamp, until
-from rollouts import RECREATE, RolloutStory
+from rollouts import RECREATE, RolloutStory, image
 from team import patiently
 
 STRATEGIC = "strategic-merge-patch+json"
@@ -367,6 +367,23 @@ class RepairStory(RolloutStory):
         until("it asks", lambda: self.status(task).get("phase") == "AwaitingApproval", 100)
         self.admit(task)
         until("it runs", lambda: self.observer.running(self.name, "nightly"))
+
+    def stuck_ordinal(self):
+        """The undo of an ordered StatefulSet does not replace its broken pod, so the task says what to do."""
+        item = self.server("db", 2, kind="StatefulSet", gpus=0)
+        self.set_image(self.admin, item)
+        until("the release is stuck", lambda: self.status(item).get("updatedReplicas") == 1)
+        task = self.request("undo", changes=[change_of(item) | {"name": "db", "spec": image(1)}])
+        until("it gives advice", lambda: "stays unready, delete it" in str(self.status(task)))
+        patiently(lambda: self.agent.delete(make("Pod", "db-1", self.name)))
+        until("it has succeeded", lambda: self.status(task)["phase"] == "Succeeded")
+
+    def implied_types(self):
+        """A reason names the types of a NetworkPolicy only if they say more than its rules."""
+        for name, types in ("implied", ["Ingress"]), ("denying", ["Ingress", "Egress"]):
+            spec = {"podSelector": {}, "ingress": [{"ports": [{"port": 80}]}], "policyTypes": types}
+            text = self.refusal_of(functools.partial(self.agent.create, make("NetworkPolicy", name, self.name, spec=spec)))
+            require("requires approval" in text and ("policyTypes" in text) == (name == "denying"), text)
 
     def suspended_run(self):
         """A task suspends a CronJob itself, so its run must not wait for somebody to resume it."""

@@ -46,6 +46,15 @@
   # A pod that a quota refuses does not exist, so only the workload can name it.
   - when: variables.ready < variables.wanted && size(variables.failures) > 0
     messageExpression: "'its pods cannot be created: ' + variables.failures[0].?message.orValue('')"
+  # After an undo, an ordered StatefulSet waits for the pod of the failed revision to become ready.
+  - when: >-
+      object.status.?updatedReplicas.orValue(0) < object.status.?replicas.orValue(0)
+      && object.status.?readyReplicas.orValue(0) < variables.wanted
+      && object.status.?currentRevision.orValue('') == object.status.?updateRevision.orValue('-')
+      && object.spec.?podManagementPolicy.orValue('') != 'Parallel'
+    messageExpression: >-
+      string(variables.ready) + ' of ' + string(variables.wanted)
+      + ' pods are ready; if a pod of another revision stays unready, delete it, because Kubernetes waits for it'
   - when: variables.ready < variables.wanted
     messageExpression: string(variables.ready) + ' of ' + string(variables.wanted) + ' pods are ready'
   - when: object.status.?replicas.orValue(0) > variables.wanted

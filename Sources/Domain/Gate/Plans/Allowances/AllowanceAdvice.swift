@@ -92,7 +92,15 @@ extension DecodedChange {
     /// The paths of the fields that need an approval whichever actions a policy lists.
     var fieldsWithoutAction: [String] {
         let paths = Set(missingActions.flatMap(\.fields).map(\.path))
-        return unlisted.filter { !paths.contains($0) }
+        return unlisted.filter { !paths.contains($0) && !isImpliedPolicyType($0) }
+    }
+
+    /// The API server derives the types of a new NetworkPolicy from its rules. A type without rules denies traffic, so it counts.
+    private func isImpliedPolicyType(_ path: String) -> Bool {
+        guard change.before == nil, path.hasPrefix("/spec/policyTypes"),
+            let types = change.after?["policyTypes"]?.arrayValue
+        else { return false }
+        return types.allSatisfy { change.after?[$0.stringValue?.lowercased() ?? ""] != nil }
     }
 }
 
