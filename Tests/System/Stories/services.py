@@ -393,6 +393,21 @@ class ServiceStory(RepairStory):
         self.refused(lambda: self.agent.delete(canary), "leaves Service chat without")
         self.note = "the Service has kept its canary"
 
+    def late_traffic(self):
+        """An approval does not cover a Service that has lost its canary since, or a route that was added since."""
+        service = self.person.create(self.serve(app="chat"))
+        stable, canary = (self.join(self.person, "Deployment", name) for name in ("stable", "canary"))
+        stop, cut = (functools.partial(self.agent.delete, item) for item in (stable, service))
+        for send in stop, cut:
+            self.admit(make("AgentTask", self.refused(send, "requires approval"), self.name))
+        self.person.delete(canary)
+        self.person.create(self.route("theirs"))
+        until("the canary is gone", lambda: not self.observer.existing(self.name, "canary"))
+        self.refused(cut, "a backend of Ingress theirs")
+        self.admit(make("AgentTask", self.refused(stop, "leaves Service chat without"), self.name))
+        patiently(stop)
+        self.note = "the approver has seen each further loss"
+
     def promoted_copy(self):
         """The same for a copy that has exactly the selector of the Service, in each way to stop it."""
         self.person.create(self.serve(role="web"))

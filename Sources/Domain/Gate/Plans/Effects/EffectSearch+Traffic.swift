@@ -35,7 +35,7 @@ extension EffectSearch {
             let names: String = Self.list(routes.map(\.title))
             let rest: String =
                 isOutage
-                ? ", and selects none that is ready now" : names.isEmpty ? "" : ", a backend of \(names)"
+                ? ", and selects none that is ready now" : names.isEmpty ? "" : PlannedEffect.routedWords + names
             let isCutOff: Bool = !isDeletion && (isOutage || next.isEmpty) && isRoutedBeyondGrant()
             // Any other change that takes pods out needs a person anyway.
             let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
@@ -186,6 +186,11 @@ extension EffectSearch {
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
     }
+}
+
+extension PlannedEffect {
+    /// Precedes the routes of a Service. A stored plan has only its text to show them.
+    static let routedWords: String = ", a backend of "
 }
 
 extension [String: String] {

@@ -50,8 +50,10 @@ extension GateInput {
                 {
                     return false
                 }
-                return effect.type != .accessGained && decoded.harms.contains(effect)
-                    && !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
+                guard effect.type != .accessGained, decoded.harms.contains(effect) else { return false }
+                // The earlier steps of a larger plan can move traffic in ways that it does not show.
+                return (plan.changes.count == 1 && found.cutsTraffic(beyond: shown))
+                    || !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }
@@ -142,6 +144,14 @@ extension GateInput {
 
     private var enforcedPolicies: [CompiledPolicy] {
         context.policies.policies.filter { $0.enforcement == .enforce && PolicyScope($0, of: self) != nil }
+    }
+}
+
+extension FoundEffect {
+    /// Whether it empties a Service or cuts off a route, and the plan has named none.
+    fileprivate func cutsTraffic(beyond shown: [PlannedEffect]) -> Bool {
+        if service != nil { return !shown.contains(effect) }
+        return peers.contains(where: \.isRoute) && !shown.contains { $0.text.contains(PlannedEffect.routedWords) }
     }
 }
 
