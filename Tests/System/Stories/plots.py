@@ -71,7 +71,7 @@ METHODS = {
         new-hook failed-new-hook uninstall-hook adopted-volumes spread-pods unplanned-rollback immutable-field
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
-        scaled-sibling
+        scaled-sibling late-service
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """
@@ -125,7 +125,7 @@ METHODS = {
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
-        gateway-routes promoted-copy earlier-route late-traffic
+        gateway-routes promoted-copy earlier-route late-traffic stale-plan
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

@@ -448,6 +448,24 @@ class ChartStory(ReleaseStory):
         self.save(server, late, self.hook)
         self.expect("STATUS: deployed", "upgrade", "web", self.chart)
 
+    def late_service(self):
+        """The other workload of a Service stops between the approval of an uninstall and its command."""
+        old, new = (self.workload("Deployment", name, 1, 0) for name in ("old", "new"))
+        for item in old, new:
+            item["spec"]["template"]["metadata"]["labels"] = item["spec"]["selector"]["matchLabels"] | {"app": "chat"}
+        self.person.create(make("Service", "chat", self.name, spec={"selector": {"app": "chat"}, "ports": [{"port": 80}]}))
+        self.person.create(new)
+        self.save(old, self.role)
+        self.install_under_limit(1)
+        until("both run", lambda: self.ready_pods("old") and self.ready_pods("new"))
+        self.helm("uninstall", "web")
+        for task in self.tasks():
+            self.admit(task)
+        self.person.delete(new)
+        until("it is gone", lambda: not self.observer.existing(self.name, "new"))
+        require("leaves Service chat without" in (text := self.helm("uninstall", "web")), text)
+        require(self.ready_pods("old"), "the Service has no pod")
+
     def traded_room(self):
         servers = [self.workload("Deployment", name, 1) for name in "ab"]
         self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))

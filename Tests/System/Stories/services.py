@@ -408,6 +408,20 @@ class ServiceStory(RepairStory):
         patiently(stop)
         self.note = "the approver has seen each further loss"
 
+    def stale_plan(self):
+        """The approver of a task has not seen that its workload has become the last one of a Service."""
+        self.person.create(self.serve(app="chat"))
+        old, new = (self.join(self.person, "Deployment", name) for name in ("old", "new"))
+        task = self.request("retire", changes=[deletion_of(old) | {"name": "old"}])
+        digest = self.status(task)["plan"]["digest"]
+        self.person.delete(new)
+        until("it is gone", lambda: not self.observer.existing(self.name, "new"))
+        self.interlock("approve", "retire", "-m", "ok", "--digest", digest.removeprefix("sha256:"), check=False)
+        until("it shows the loss", lambda: "leaves Service chat" in str(self.status(task)) or not self.ready_pods("old"))
+        self.pass_second()
+        require(self.status(task)["phase"] == "AwaitingApproval", self.status(task)["message"])
+        self.note = "the task has asked again"
+
     def promoted_copy(self):
         """The same for a copy that has exactly the selector of the Service, in each way to stop it."""
         self.person.create(self.serve(role="web"))

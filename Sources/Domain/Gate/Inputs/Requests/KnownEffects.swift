@@ -43,7 +43,10 @@ struct EmptiedService: Sendable, Hashable {
         return start < pointedAt
     }
 
-    var text: String { "leaves Service \(name) without a ready pod" }
+    /// A stored plan has only its text to show this loss.
+    static let outageWords: String = " without a ready pod"
+
+    var text: String { "leaves Service \(name)" + Self.outageWords }
 }
 
 /// A workload, an autoscaler or a route beside the target. One that an operator or a CronJob has made stands for its owner.

@@ -25,10 +25,9 @@ extension GateInput {
 
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus, admittedAt start: Timestamp?) -> String? {
-        // Helm writes the workloads of one budget in any order, so any of them can be the last.
-        let emptiesBudget: Bool = plan.changes.contains {
-            !$0.isOnlyInRollback && $0.effects.contains(where: \.emptiesBudget)
-        }
+        // Helm writes the workloads of one budget or Service in any order, so any of them can be the last.
+        let accepted: Set<String> = Set(
+            plan.changes.filter { !$0.isOnlyInRollback }.flatMap(\.effects).flatMap(\.sharedOutages))
         // Nobody has relied on the pods of a workload that the plan itself creates, together with its autoscaler.
         for decoded in changes where decoded.change.through == nil || !plan.creates(decoded.change) {
             // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
@@ -50,10 +49,8 @@ extension GateInput {
                 {
                     return false
                 }
-                guard effect.type != .accessGained, decoded.harms.contains(effect) else { return false }
-                // The earlier steps of a larger plan can move traffic in ways that it does not show.
-                return (plan.changes.count == 1 && found.cutsTraffic(beyond: shown))
-                    || !found.isCovered(by: shown, or: emptiesBudget ? [PlannedEffect.budgetOutage] : [])
+                return effect.type != .accessGained && decoded.harms.contains(effect)
+                    && !found.isCovered(by: shown, or: accepted)
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }
@@ -144,14 +141,6 @@ extension GateInput {
 
     private var enforcedPolicies: [CompiledPolicy] {
         context.policies.policies.filter { $0.enforcement == .enforce && PolicyScope($0, of: self) != nil }
-    }
-}
-
-extension FoundEffect {
-    /// Whether it empties a Service or cuts off a route, and the plan has named none.
-    fileprivate func cutsTraffic(beyond shown: [PlannedEffect]) -> Bool {
-        if service != nil { return !shown.contains(effect) }
-        return peers.contains(where: \.isRoute) && !shown.contains { $0.text.contains(PlannedEffect.routedWords) }
     }
 }
 

@@ -101,15 +101,17 @@ extension PlanStatus {
 extension PlannedEffect {
     /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
     var degrees: [String] {
-        [type.rawValue] + (isOutage == true ? ["Outage"] : []) + (emptiesBudget ? [Self.budgetOutage] : [])
+        [type.rawValue] + (isOutage == true ? ["Outage"] : []) + sharedOutages
+            + (text.contains(Self.routedWords) ? ["RouteOutage"] : [])
             // Anybody can add an owner to an object later, so an approval covers only the dependents that it names.
             + dependents
     }
 
-    /// No ready pod is left among all the workloads of a disruption budget.
-    static let budgetOutage: String = "BudgetOutage"
-
-    var emptiesBudget: Bool { text.contains(" " + Self.shortage(0)) }
+    /// The degrees for which no ready pod is left among all the workloads of a disruption budget or a Service.
+    var sharedOutages: [String] {
+        (text.contains(" " + Self.shortage(0)) ? ["BudgetOutage"] : [])
+            + (text.hasSuffix(EmptiedService.outageWords) ? ["ServiceOutage"] : [])
+    }
 }
 
 extension FoundEffect {
