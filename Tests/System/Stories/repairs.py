@@ -350,6 +350,25 @@ class RepairStory(RolloutStory):
         self.pass_second()
         self.refused(lambda: self.agent.patch(server, {"spec": {"replicas": 3}}), "8 GPUs")
 
+    def advanced_schedule(self):
+        """A person's run has taken the room of a schedule that is not due. An earlier start needs that room."""
+        self.person.create(self.gpu_schedule(4))
+        until("it runs", lambda: self.ready_pods("nightly"))
+        self.pass_second()
+        self.waits(lambda: self.agent.patch(make("CronJob", "nightly", self.name), {"spec": {"schedule": "0 4 * * *"}}))
+
+    def allowed_overlap(self):
+        """Beside a scheduled run, `Allow` starts the run that `Forbid` has held back. Resuming starts none."""
+        self.gpu_schedule(4)
+        nightly = self.person.patch(make("CronJob", "nightly", self.name), {"spec": {"schedule": "* * * * *"}})
+        until("its run has begun", lambda: self.status(nightly).get("active") and self.ready_pods("nightly"))
+        self.person.patch(nightly, {"spec": {"schedule": "0 3 * * *"}})
+        self.pass_second()
+        self.refused(lambda: self.agent.patch(nightly, {"spec": {"concurrencyPolicy": "Allow"}}), "limit of 7")
+        for is_suspended in True, False:
+            self.write(functools.partial(self.agent.patch, nightly, {"spec": {"suspend": is_suspended}}))
+            self.pass_second()
+
     def crowded_run(self):
         """A person can approve the run of an idle CronJob that has no room beside its next scheduled run."""
         job = self.gpu_schedule(4)

@@ -27,6 +27,9 @@ extension WorkloadChange {
         return max(0, Int(clamping: held - countedGPUs.after) + most.after.gpusOutside(ofPods: missing))
     }
 
+    /// Whether it can start the GPUs of a schedule. The totals have them already, but a person may have given their room to others.
+    var advancesSchedule: Bool { most.after.gpusOutside > 0 && change.canStartRun }
+
     /// For more replicas within the range of an autoscaler: the GPUs of that range that stay unused. Nil for any other change.
     var unusedRangeGPUs: Int? {
         guard change.through == nil, most.after.gpus > 0, let to = change.raisedReplicas else { return nil }

@@ -49,7 +49,7 @@ final class WorkloadChange: Sendable {
     /// The workload and its pods as they are observed; nil if they count nothing yet.
     let present: NamespaceSums.Workload?
     let surplusPods: NamespaceWorkloads.SurplusPods?
-    /// For a template with more GPUs: the pods of an earlier revision that have as many already.
+    /// The pods that the new size has, and that exist beyond the old one, such as those of an earlier revision with more GPUs.
     let keptPods: Int
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
@@ -158,8 +158,13 @@ final class WorkloadChange: Sendable {
         let enlargesPods: Bool =
             change.changesTemplate && change.before?["replicas"] == change.after?["replicas"]
             && old?.replicas?.most == new?.replicas?.most && most.after.gpusOutside > most.before.gpusOutside
+        // The run that a suspension has left takes the place of the next one.
+        let resumesRun: Bool =
+            !change.runningJobs.isEmpty && old?.podSets.isEmpty == true && new?.overlappingStarts == nil
         keptPods =
-            enlargesPods ? context.earlierPods(of: change, asLargeAs: most.after, in: request.namespace, pools) : 0
+            resumesRun
+            ? most.after.pods
+            : enlargesPods ? context.earlierPods(of: change, asLargeAs: most.after, in: request.namespace, pools) : 0
         let neighbors: NamespaceWorkloads? =
             startsPods && present?.hasPods == true
             ? context.commitments.existing[request.namespace]?.workloads : nil
@@ -198,7 +203,7 @@ final class WorkloadChange: Sendable {
         }
         var (old, new) = kinds.shapes(of: changes[0], withAllRequests: withAllRequests)
         // Otherwise each move of a nightly schedule could start one more run beside those that the earlier moves have started.
-        if new?.overlappingStarts != nil, changes[0].canStartRunEarlier {
+        if new?.overlappingStarts != nil, changes[0].canStartRun {
             new = new?.multiplied(by: 1 + changes[0].runningJobs.count)
         }
         return (

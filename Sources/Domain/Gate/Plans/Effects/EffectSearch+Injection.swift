@@ -57,9 +57,7 @@ extension EffectSearch {
         case .cronJob:
             let (old, new) = (change.before?["jobTemplate"]?["spec"], change.after?["jobTemplate"]?["spec"])
             let isWider: Bool = new?["parallelism"].podCount ?? 1 > old?["parallelism"].podCount ?? 1
-            let overlaps: Bool =
-                change.after?["concurrencyPolicy"] == "Allow"
-                && (change.canStartRunEarlier || change.before?["concurrencyPolicy"] != "Allow")
+            let overlaps: Bool = change.after?["concurrencyPolicy"] == "Allow" && change.canStartRun
             return isWider || overlaps ? [(id, 1)] : []
         default: return []
         }

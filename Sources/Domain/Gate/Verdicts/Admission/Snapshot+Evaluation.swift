@@ -49,7 +49,9 @@ extension GateInput {
     /// A deletion that leaves its pods behind counts, too, because their payer would be lost.
     private var mayAddCost: Bool {
         workloads.grant?.terms.gpus ?? 0 > 0
-            || workloads.changed.contains { $0.mayGrow || $0.surgeGPUs > 0 || ($0.isOrphaning && $0.counted != nil) }
+            || workloads.changed.contains {
+                $0.mayGrow || $0.surgeGPUs > 0 || $0.advancesSchedule || ($0.isOrphaning && $0.counted != nil)
+            }
             || pools.contains { pool in
                 let change: TargetChange = pool.change.change
                 let raisesFloor: Bool =

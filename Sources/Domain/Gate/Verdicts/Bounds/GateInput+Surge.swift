@@ -3,7 +3,9 @@ import InterlockAPI
 
 extension GateInput {
     /// Whether the GPUs of other workloads can decide its verdict.
-    package var takesMoreGPUs: Bool { workloads.changed.contains { $0.raises || $0.surgeGPUs > 0 } }
+    package var takesMoreGPUs: Bool {
+        workloads.changed.contains { $0.raises || $0.surgeGPUs > 0 || $0.advancesSchedule }
+    }
 
     /// The first GPU limit that the extra pods of rollouts exceed, including the unfinished ones of other workloads. They are
     /// usually gone within minutes, so that requires approval and is no denial.
@@ -12,7 +14,7 @@ extension GateInput {
     func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
     {
         let surging: [WorkloadChange] = (workloads.changed + workloads.reloaded).filter {
-            extraGPUs($0) > 0 || ($0.unusedRangeGPUs != nil && $0.most.after.gpusOutside > 0)
+            extraGPUs($0) > 0 || $0.advancesSchedule || ($0.unusedRangeGPUs != nil && $0.most.after.gpusOutside > 0)
                 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
         }
         for policy in surging.isEmpty ? [] : policies {
@@ -37,7 +39,7 @@ extension GateInput {
                 let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
                 // No limit denies replicas within an autoscaler's range, although a person may have given its room to others.
                 let unused: [Int] = own.compactMap(\.unusedRangeGPUs)
-                guard extra > 0 || !unused.isEmpty else { continue }
+                guard extra > 0 || !unused.isEmpty || own.contains(where: \.advancesSchedule) else { continue }
                 let peak: Int128 =
                     PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after
                     + Int128(extra > 0 ? uncounted : -unused.reduce(0, +))
