@@ -84,7 +84,9 @@ extension WriteJudge {
             guard let loss = try await outdate(admitted, beforeCommand: whole) else {
                 // Helm ignores the refusal of an uninstall's record.
                 guard planner.command != .uninstall else { return nil }
-                return try objection(to: admitted, beforeCommand: whole).map { WriteVerdict(.denied, because: $0) }
+                return try objection(to: admitted, beforeCommand: whole).map {
+                    WriteVerdict(.denied, because: $0).titled(as: preview(whole))
+                }
             }
             (earlier, staleness) = (nil, "The approval of AgentTask \(admitted.metadata.name) is outdated: \(loss).")
         }
