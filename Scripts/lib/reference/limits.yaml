@@ -201,7 +201,7 @@ Direct writes:
   source: [HelmDocument.swift, 'maximumValues: Int = ']
   past: its objects are judged one at a time
 - what: time to plan a Helm command
-  source: [WriteJudge+Helm.swift, 'planningTime: Duration = .seconds(']
+  source: [WriteJudge+HelmPlanning.swift, 'planningTime: Duration = .seconds(']
   unit: seconds
   past: its objects are judged one at a time
 - what: Helm commands that are planned at a time, each in another namespace

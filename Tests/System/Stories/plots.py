@@ -100,7 +100,8 @@ METHODS = {
         untried-template stopped-release remembered-revision attempted-repair unreported-outage undone-task
         corrected-task retried-release manual-rollout moving-task removing-task stuck-set needed-settings
         edited-creation own-run added-deadline double-run suspended-run kept-schedule
-        crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap changed-template replaced-run raised-creation
+        crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap
+        changed-template replaced-run raised-creation
         created-overlap approved-overlap parallel-runs
     """,
     "rollback": """

@@ -453,7 +453,8 @@ class ChartStory(ReleaseStory):
         old, new = (self.workload("Deployment", name, 1, 0) for name in ("old", "new"))
         for item in old, new:
             item["spec"]["template"]["metadata"]["labels"] = item["spec"]["selector"]["matchLabels"] | {"app": "chat"}
-        self.person.create(make("Service", "chat", self.name, spec={"selector": {"app": "chat"}, "ports": [{"port": 80}]}))
+        spec = {"selector": {"app": "chat"}, "ports": [{"port": 80}]}
+        self.person.create(make("Service", "chat", self.name, spec=spec))
         self.person.create(new)
         self.save(old, self.role)
         self.install_under_limit(1)

@@ -401,7 +401,8 @@ class RepairStory(RolloutStory):
         """A reason names the types of a NetworkPolicy only if they say more than its rules."""
         for name, types in ("implied", ["Ingress"]), ("denying", ["Ingress", "Egress"]):
             spec = {"podSelector": {}, "ingress": [{"ports": [{"port": 80}]}], "policyTypes": types}
-            text = self.refusal_of(functools.partial(self.agent.create, make("NetworkPolicy", name, self.name, spec=spec)))
+            policy = make("NetworkPolicy", name, self.name, spec=spec)
+            text = self.refusal_of(functools.partial(self.agent.create, policy))
             require("requires approval" in text and ("policyTypes" in text) == (name == "denying"), text)
 
     def suspended_run(self):

@@ -412,12 +412,14 @@ class ServiceStory(RepairStory):
         """The approver of a task has not seen that its workload has become the last one of a Service."""
         self.person.create(self.serve(app="chat"))
         old, new = (self.join(self.person, "Deployment", name) for name in ("old", "new"))
-        task = self.request("retire", changes=[deletion_of(old) | {"name": "old"}])
-        digest = self.status(task)["plan"]["digest"]
+        spec = {"agent": "bot", "objective": "Retire it", "justification": "It is replaced"}
+        task = make("AgentTask", "retire", self.name, spec=spec | {"changes": [deletion_of(old) | {"name": "old"}]})
+        patiently(lambda: self.agent.create(task))
+        digest = until("it has a plan", lambda: self.status(task).get("plan"))["digest"]
         self.person.delete(new)
         until("it is gone", lambda: not self.observer.existing(self.name, "new"))
         self.interlock("approve", "retire", "-m", "ok", "--digest", digest.removeprefix("sha256:"), check=False)
-        until("it shows the loss", lambda: "leaves Service chat" in str(self.status(task)) or not self.ready_pods("old"))
+        until("it has acted", lambda: "leaves Service chat" in str(self.status(task)) or not self.ready_pods("old"))
         self.pass_second()
         require(self.status(task)["phase"] == "AwaitingApproval", self.status(task)["message"])
         self.note = "the task has asked again"

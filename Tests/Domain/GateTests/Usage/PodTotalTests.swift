@@ -155,7 +155,7 @@ struct PodTotalTests {
     @Test("suspending a CronJob frees nothing while its Job runs")
     func suspendedSchedule() {
         var world = World { $0.bounds?.maxGPUs = 4 }
-        let (cron, job) = (WorkloadID(World.cronJob, "train"), WorkloadID(.job, "train-1"))
+        let (cron, job) = (WorkloadID(World.cronJob, "train"), WorkloadID(.job, "train-29000000"))
         let spec: JSONValue = [
             "schedule": "* * * * *", "concurrencyPolicy": "Forbid", "jobTemplate": ["spec": World.job(gpus: 4)],
         ]

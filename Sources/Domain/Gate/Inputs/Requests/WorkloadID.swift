@@ -21,3 +21,15 @@ package struct WorkloadID: Sendable, Hashable, Comparable {
         left.name == right.name ? left.kind.rawValue < right.kind.rawValue : left.name < right.name
     }
 }
+
+extension WorkloadID {
+    /// False for a Job of a CronJob that its schedule has not started.
+    ///
+    /// Kubernetes names a scheduled Job after its minute since 1970. Unlike an annotation, no later write can change that.
+    func includes(named name: String) -> Bool {
+        guard kind == .cronJob else { return true }
+        guard let match = name.wholeMatch(of: /(.+)-([0-9]{8})/) else { return false }
+        // A date such as 20270101 would be a minute of 2008.
+        return match.1 == self.name && match.2 >= "26000000"
+    }
+}
