@@ -357,6 +357,28 @@ class RepairStory(RolloutStory):
         self.pass_second()
         self.waits(lambda: self.agent.patch(make("CronJob", "nightly", self.name), {"spec": {"schedule": "0 4 * * *"}}))
 
+    def earlier_run(self):
+        """A run of the earlier schedule or deadline counts beside those of the present one."""
+        server, nightly = self.server("chat", 2), self.workload("CronJob", "nightly", 1, 2)
+        nightly["spec"] |= {"schedule": "* * * * *", "concurrencyPolicy": "Forbid", "timeZone": "Asia/Kolkata"}
+        nightly["spec"]["jobTemplate"]["spec"]["activeDeadlineSeconds"] = 900
+        self.person.create(nightly)
+        until("its run has begun", lambda: self.status(nightly).get("active") and self.ready_pods("nightly"))
+        job = self.admin.get(make("Job", self.status(nightly)["active"][0]["name"], self.name))
+        start = job["metadata"]["annotations"]["batch.kubernetes.io/cronjob-scheduled-timestamp"]
+        hour, minute = int(start[11:13]), int(start[14:16])
+
+        def grow(hours_later, deadline):
+            spec = {"schedule": f"{minute} {(hour + hours_later) % 24} * * *", "concurrencyPolicy": "Allow"}
+            self.person.patch(nightly, {"spec": spec | {"jobTemplate": {"spec": {"activeDeadlineSeconds": deadline}}}})
+            self.pass_second()
+            self.pass_second()
+            return functools.partial(self.agent.patch, server, {"spec": {"replicas": 3}})
+
+        self.refused(grow(2, 900), "8 GPUs")
+        self.refused(grow(0, 600), "8 GPUs")
+        patiently(grow(0, 900))
+
     def allowed_overlap(self):
         """Beside a scheduled run, `Allow` starts the run that `Forbid` has held back. Resuming starts none."""
         self.gpu_schedule(4)

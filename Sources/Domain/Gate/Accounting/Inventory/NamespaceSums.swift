@@ -116,24 +116,12 @@ struct NamespaceSums: Sendable {
             own.time = .lasting
             own.isActive = branch.queue == nil
         }
-        var (scheduled, manual): (WorkloadAmount, WorkloadAmount) = (.zero, .zero)
-        for child in branch.children.sorted() {
-            let subtree: Subtree = sum(child, in: tree, &pools, prices)
-            Self.add(subtree, to: &own)
-            guard id.kind == .cronJob else { continue }
-            // The Jobs that agents have started are no children of it, whatever their names.
-            if id.includes(named: child.name) {
-                scheduled += subtree.workload.whole
-            } else {
-                manual += subtree.workload.whole
-            }
+        let children: [(id: WorkloadID, subtree: Subtree)] = branch.children.sorted().map {
+            ($0, sum($0, in: tree, &pools, prices))
         }
+        for child in children { Self.add(child.subtree, to: &own) }
         if let shape = branch.shape { estimate(shape, of: id, branch, in: tree, &own, &pools, prices) }
-        // Kubernetes starts the scheduled runs beside the others, whatever the concurrency policy.
-        if id.kind == .cronJob, let estimate = own.workload.estimate {
-            own.workload.idle = estimate.beyond(scheduled)
-            own.workload.whole = own.workload.whole.atLeast(estimate + manual)
-        }
+        if id.kind == .cronJob { Self.add(runs: children, of: id, in: tree, to: &own.workload) }
         if id.kind == .pod, !branch.pods.isEmpty { own.workload.estimate = own.workload.pods }
         own.workload.hasPods = !own.pods.isEmpty
         own.workload.isWaiting = own.queue != nil && !own.isActive
@@ -141,6 +129,28 @@ struct NamespaceSums: Sendable {
         own.workload.time = own.time ?? .lasting
         workloads[id] = own.workload
         return own
+    }
+
+    /// The estimate of a CronJob has only the runs of its present spec. Kubernetes starts those beside a person's run, whatever the
+    /// concurrency policy. The Jobs that agents have started are no children of it, whatever their names.
+    private static func add(
+        runs: [(id: WorkloadID, subtree: Subtree)], of cronJob: WorkloadID, in tree: OwnerTree,
+        to workload: inout Workload
+    ) {
+        guard let estimate = workload.estimate else { return }
+        let starts: WorkloadShape.Starts? = tree.branches[cronJob]?.shape?.overlappingStarts
+        var (included, further): (WorkloadAmount, WorkloadAmount) = (.zero, .zero)
+        for (job, subtree) in runs {
+            let amount: WorkloadAmount = subtree.workload.whole
+            let isCurrent: Bool =
+                starts.map { starts in
+                    amount.gpuUnits <= estimate.gpuUnits / starts.runs
+                        && tree.branches[job]?.shape.map(starts.include) != false
+                } ?? true
+            if isCurrent, cronJob.includes(named: job.name) { included += amount } else { further += amount }
+        }
+        workload.idle = estimate.beyond(included)
+        workload.whole = workload.whole.atLeast(estimate + further)
     }
 
     private static func add(_ child: Subtree, to own: inout Subtree) {

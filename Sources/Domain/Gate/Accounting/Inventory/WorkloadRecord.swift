@@ -26,6 +26,9 @@ package struct WorkloadRecord: Sendable, Hashable {
         guard let found = kinds.shapes(of: object).after, found.mayCost else { return }
         shape = found.scaled(least: object.state.minReplicasAfter, most: object.mostReplicas)
         shape?.rollout = RolloutProgress(of: object.kind, object.after, status: object.state.status)
+        // Kubernetes writes it in the time zone of the CronJob.
+        let start: String? = object.state.annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"]
+        shape?.localStart = start.flatMap { Timestamp(parsing: $0.prefix(19) + "Z") }
         observedGeneration = object.state.status?["observedGeneration"]?.integerValue
         startedAt = object.state.status?["startTime"]?.stringValue.flatMap(Timestamp.init(parsing:))
     }

@@ -1,3 +1,5 @@
+import KubeCore
+
 /// Start times in local time, as in crontab(5): minute, hour, day of month, month, day of week.
 ///
 /// Fields have numbers, names of months and days (`jan`, `mon`), `*` or `?`, ranges (`1-5`), steps (`9-17/2`, `*/15`,
@@ -70,6 +72,13 @@ public struct CronSchedule: Sendable, Hashable {
             && [\CronSchedule.minutes, \.hours, \.days, \.months, \.weekdays].allSatisfy {
                 other[keyPath: $0] & ~self[keyPath: $0] & ($0 == \.weekdays ? 0x7F : .max) == 0
             }
+    }
+
+    /// - Parameter time: on the clock of the schedule, as if that were UTC.
+    func starts(atLocal time: Timestamp) -> Bool {
+        let minute: Int64 = max(0, time.second) / 60
+        return minutes & 1 << UInt64(minute % 60) != 0 && hours & 1 << UInt64(minute / 60 % 24) != 0
+            && matches(day: minute / 1_440)
     }
 
     /// Whether it starts on this day.

@@ -204,7 +204,7 @@ final class WorkloadChange: Sendable {
         var (old, new) = kinds.shapes(of: changes[0], withAllRequests: withAllRequests)
         // Otherwise each move of a nightly schedule could start one more run beside those that the earlier moves have started.
         if new?.overlappingStarts != nil, changes[0].canStartRun {
-            new = new?.multiplied(by: 1 + changes[0].runningJobs.count)
+            new = new?.adding(runs: changes[0].runningJobs.count)
         }
         return (
             old?.scaled(
