@@ -126,7 +126,7 @@ METHODS = {
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
-        gateway-routes promoted-copy earlier-route late-traffic stale-plan
+        gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

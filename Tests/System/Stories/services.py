@@ -424,6 +424,22 @@ class ServiceStory(RepairStory):
         require(self.status(task)["phase"] == "AwaitingApproval", self.status(task)["message"])
         self.note = "the task has asked again"
 
+    def switched_plan(self):
+        """After a plan has changed a selector, only the deletion of the new side empties the Service."""
+        sides = {name: self.server(name, 1, gpus=0) for name in ("blue", "green")}
+        service = self.person.create(self.serve(role="blue"))
+        self.person.create(self.route("theirs"))
+        switch = change_of(service) | {"name": "switch", "spec": {"selector": {"role": "green"}}}
+        for name in "green", "blue":
+            spec = {"agent": "bot", "objective": "Retire it", "justification": "It is replaced"}
+            spec["changes"] = [switch, deletion_of(sides[name]) | {"name": "retire"}]
+            task = patiently(functools.partial(self.agent.create, make("AgentTask", name, self.name, spec=spec)))
+            plan = until("it has a plan", lambda task=task: self.status(task).get("plan"))
+            require(("leaves Service chat" in str(plan)) == (name == "green"), plan["changes"])
+        self.admit(task)
+        until("it has ended", lambda: self.status(task)["phase"] == "Succeeded")
+        self.note = "only the harmful plan has named the outage"
+
     def promoted_copy(self):
         """The same for a copy that has exactly the selector of the Service, in each way to stop it."""
         self.person.create(self.serve(role="web"))

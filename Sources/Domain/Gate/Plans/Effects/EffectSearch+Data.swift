@@ -150,9 +150,12 @@ extension TargetChange {
             ? EffectSearch.mentions(target, in: spec) : EffectSearch.requires(removedKeys, of: target, in: spec)
     }
 
-    /// The deletion of a ConfigMap or the Job of a task, with the workloads among its neighbors as other changes leave them; nil
+    /// The deletion of a ConfigMap, the Job of a task or the stop of a workload, with its neighbors as other changes leave them; nil
     /// for any other change.
     package func following(_ others: some Sequence<TargetChange>) -> TargetChange? {
+        if Neighbors.podOwners.contains(kind), operation == .delete || after?["replicas"] == 0 {
+            return behindServices(of: others)
+        }
         guard (kind == .configMap && operation == .delete) || (operation == .run && direct == nil) else { return nil }
         var change: TargetChange = self
         for other in others where other.through == nil && !other.isOrphaning {
@@ -164,6 +167,22 @@ extension TargetChange {
             if other.operation == .delete { listed.remove(at: index) } else { listed[index]["spec"] = other.after }
             change.state.neighbors.answers[query] = .found(listed)
         }
+        return change
+    }
+
+    /// A deleted Service stays among them, because a client can send that deletion last.
+    private func behindServices(of others: some Sequence<TargetChange>) -> TargetChange? {
+        guard case .found(var services)? = state.neighbors.answers[.services] else { return nil }
+        for other in others where other.kind == .service && other.operation == .apply && !other.isOnlyInRollback {
+            guard other.before?["selector"] != other.after?["selector"],
+                let index = services.firstIndex(where: { $0.objectUID == other.targetUID })
+            else { continue }
+            services[index]["spec"] = other.after
+            // They would show since when it has had its earlier selector.
+            services[index]["metadata"]?["managedFields"] = nil
+        }
+        var change: TargetChange = self
+        change.state.neighbors.answers[.services] = .found(services)
         return change
     }
 }
