@@ -293,6 +293,7 @@ class ServiceStory(RepairStory):
         web = self.own_server("web")
         self.refused(lambda: self.agent.delete(service), "a backend of Ingress theirs")
         self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
+        self.refused(lambda: self.agent.delete(web), "After kubectl replace --force")
         run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
         self.person.delete(theirs)
         patiently(lambda: self.agent.delete(web))

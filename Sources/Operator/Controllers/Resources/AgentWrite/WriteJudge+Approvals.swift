@@ -231,6 +231,14 @@ extension WriteJudge {
                 "If more such writes will follow, or the name changes each time, ask the approver in your justification to make it a grant."
             )
         }
+        // The API server does not tell such a deletion from any other.
+        if write.write.verb == .delete, write.write.stored?.helmRelease == nil,
+            ![.pod, .job].contains(write.write.target.kind)
+        {
+            verdict.advice.append(
+                "This request covers no creation. After kubectl replace --force, the object can be missing until a second approval, so update it instead if you can."
+            )
+        }
         let (task, place) = ("agenttask/\(key.name)", "-n \(key.namespace)")
         verdict.advice += [
             #"To tell the approver why, run: kubectl patch \#(task) \#(place) --type=merge -p '{"spec":{"justification":"YOUR REASON"}}'"#,
