@@ -101,7 +101,7 @@ METHODS = {
         corrected-task retried-release manual-rollout moving-task removing-task stuck-set needed-settings
         edited-creation own-run added-deadline double-run suspended-run kept-schedule
         crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap
-        earlier-run changed-template replaced-run raised-creation
+        earlier-run slow-runs replaced-runs late-run changed-template replaced-run raised-creation
         created-overlap approved-overlap parallel-runs
     """,
     "rollback": """

@@ -379,6 +379,39 @@ class RepairStory(RolloutStory):
         self.refused(grow(0, 600), "8 GPUs")
         patiently(grow(0, 900))
 
+    def frequent_schedule(self, grace=1, **fields):
+        """Three GPUs each minute, beside a server with two. One more run at a time would exceed the limit."""
+        server, nightly = self.server("chat", 2), self.workload("CronJob", "nightly", 1, 3)
+        nightly["spec"] |= {"schedule": "* * * * *", "concurrencyPolicy": "Allow"} | fields
+        job = nightly["spec"]["jobTemplate"]["spec"]
+        job["activeDeadlineSeconds"], job["template"]["spec"]["terminationGracePeriodSeconds"] = 50, grace
+        self.person.create(nightly)
+        self.pass_second()
+        return nightly, functools.partial(self.agent.patch, server, {"spec": {"replicas": 3}})
+
+    def slow_runs(self, policy="Allow"):
+        """The pods of a run still hold their GPUs when the next one starts."""
+        _, grow = self.frequent_schedule(grace=40, concurrencyPolicy=policy)
+        self.refused(grow, "10 GPUs")
+
+    def replaced_runs(self):
+        self.slow_runs("Replace")
+
+    def late_run(self):
+        """Kubernetes makes up for a missed start at once, so that run can overlap with the next."""
+        nightly, grow = self.frequent_schedule(suspend=True)
+        resume = {"spec": {"suspend": False}}
+        self.waits(lambda: self.agent.patch(nightly, resume))
+        missed = (int(time.time()) // 60 + 1) * 60
+        until("a start was missed", lambda: time.time() > missed)
+        # A restart of the controller could outlast the late run.
+        with self.undisturbed():
+            until("the next start is near", lambda: 20 <= time.time() % 60 < 40)
+            self.person.patch(nightly, resume)
+            until("the late run has begun", lambda: self.ready_pods("nightly"))
+            self.pass_second()
+            self.refused(grow, "10 GPUs")
+
     def allowed_overlap(self):
         """Beside a scheduled run, `Allow` starts the run that `Forbid` has held back. Resuming starts none."""
         self.gpu_schedule(4)

@@ -142,10 +142,13 @@ struct NamespaceSums: Sendable {
         var (included, further): (WorkloadAmount, WorkloadAmount) = (.zero, .zero)
         for (job, subtree) in runs {
             let amount: WorkloadAmount = subtree.workload.whole
+            let branch: OwnerTree.Branch? = tree.branches[job]
+            let due: Int64? = job.name.split(separator: "-").last.flatMap { Int32($0) }.map { Int64($0) * 60 }
+            let delay: Int64 = branch?.startedAt.flatMap { start in due.map { start.second - $0 } } ?? 0
             let isCurrent: Bool =
                 starts.map { starts in
                     amount.gpuUnits <= estimate.gpuUnits / starts.runs
-                        && tree.branches[job]?.shape.map(starts.include) != false
+                        && branch?.shape.map { starts.include($0, delay: delay) } != false
                 } ?? true
             if isCurrent, cronJob.includes(named: job.name) { included += amount } else { further += amount }
         }

@@ -99,7 +99,9 @@ extension WorkloadKinds {
             shape.replicas = try evaluation.replicas().map(ReplicaRange.init(exactly:))
             shape.deadline = try evaluation.deadline()
             if let schedule = try evaluation.schedule() {
-                shape.schedule(at: schedule.cron, overlaps: schedule.overlaps)
+                shape.schedule(
+                    at: schedule.cron, overlaps: schedule.overlaps,
+                    replaces: change.kind == .cronJob && spec["concurrencyPolicy"] == "Replace")
             }
             return shape
         } catch {

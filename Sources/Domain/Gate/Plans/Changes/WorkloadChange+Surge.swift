@@ -10,7 +10,7 @@ extension WorkloadChange {
         // A Deployment can start new pods beside those that the totals take for them.
         let kept: Int = change.kind == .deployment && keptPods > 0 ? Int(clamping: countedGPUs.kept) : 0
         return most.after.gpusOutside(ofPods: change.surgePods) + lastingSurplusGPUs + restoredGPUs + gpusOfLargerPods
-            + kept
+            + kept + lateRunGPUs
     }
 
     /// For the return to a revision that still runs, which starts only the missing pods. Nil if it needs the room of any rollout.

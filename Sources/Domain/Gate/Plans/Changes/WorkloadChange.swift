@@ -51,6 +51,8 @@ final class WorkloadChange: Sendable {
     let surplusPods: NamespaceWorkloads.SurplusPods?
     /// The pods that the new size has, and that exist beyond the old one, such as those of an earlier revision with more GPUs.
     let keptPods: Int
+    /// For a schedule with overlaps: the GPUs of a missed run, which Kubernetes can start just before the next one.
+    let lateRunGPUs: Int
     /// The GPUs of its largest pod that is not terminating, outside of pools.
     let largestPodGPUs: Int
     let rankedPods: [RankedPods]
@@ -165,6 +167,11 @@ final class WorkloadChange: Sendable {
             resumesRun
             ? most.after.pods
             : enlargesPods ? context.earlierPods(of: change, asLargeAs: most.after, in: request.namespace, pools) : 0
+        if let starts = new?.overlappingStarts, starts.excludeLateRun, change.canStartRun {
+            lateRunGPUs = most.after.gpusOutside / (starts.runs + change.runningJobs.count)
+        } else {
+            lateRunGPUs = 0
+        }
         let neighbors: NamespaceWorkloads? =
             startsPods && present?.hasPods == true
             ? context.commitments.existing[request.namespace]?.workloads : nil

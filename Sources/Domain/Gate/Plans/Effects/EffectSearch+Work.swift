@@ -272,11 +272,14 @@ extension TargetChange {
     /// The names of those of a CronJob.
     var runningJobs: [String] { (state.status?["active"]?.arrayValue ?? []).map { $0["name"]?.stringValue ?? "" } }
 
-    /// Whether a CronJob can start a run that was not due, or that its concurrency policy has held back.
+    /// Whether a CronJob can start a run that was not due, or that its concurrency policy or its starting deadline has held back.
     var canStartRun: Bool {
         let allowsOverlap: Bool =
             after?["concurrencyPolicy"] == "Allow" && before?["concurrencyPolicy"] ?? "Allow" != "Allow"
-        return canStartRunEarlier || (kind == .cronJob && allowsOverlap && after?["suspend"] != true)
+        let waitsLonger: Bool =
+            after?["startingDeadlineSeconds"]?.integerValue ?? .max > before?["startingDeadlineSeconds"]?.integerValue
+            ?? .max
+        return canStartRunEarlier || (kind == .cronJob && (allowsOverlap || waitsLonger) && after?["suspend"] != true)
     }
 
     /// Whether a CronJob gets a start that it did not have. One that lies in the past is made up at once.
