@@ -92,6 +92,22 @@ struct UnreadKindTests {
         }
     }
 
+    @Test("a silent kind asks for one list, and becomes stale even if that list never begins")
+    func unbegunList() async throws {
+        try await Self.withWork { world, _ in
+            try await world.lead(DisturbedSources(world.cluster.sources)) { stage in
+                try await Self.expectUndisturbed(world, stage, "before the silence")
+                let watched = try #require(stage.controller.cluster.workloads.wanted.first { $0.role == .nodes })
+                let recorder = WorkloadRecorder(watched, stage.controller.writes.judge(through: nil).pipeline.context)
+                await recorder.endList(in: .current)
+                var requests = 0
+                for _ in 0..<20 where await recorder.age(by: WorkloadSource.interval) { requests += 1 }
+                #expect(requests == 1)
+                #expect(Self.lacks(.node, stage))
+            }
+        }
+    }
+
     @Test("a new leader decides nothing on a silent watch, and a snapshot stays incomplete when the list arrives")
     func takeover() async throws {
         try await Self.withWork { world, _ in
@@ -239,7 +255,7 @@ struct UnreadKindTests {
             try await poll("all lists") { cache.unread.isEmpty }
             sources.stallLists()
             sources.clock.advanceWithoutWaiting(by: .seconds(400))
-            try await poll("a stale kind") {
+            try await poll("a stale \(String(describing: sources.kind)), among \(cache.unread)") {
                 guard cache.wanted.contains(where: { $0.kind.name == sources.kind?.kind }) else { return true }
                 stage.leases.clock.advanceWithoutWaiting(by: .seconds(30))
                 return lacks(sources.kind, stage)

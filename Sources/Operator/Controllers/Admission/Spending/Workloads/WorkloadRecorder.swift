@@ -18,7 +18,7 @@ actor WorkloadRecorder {
     private var incomplete: [ObjectKey: (object: PackedJSON, resource: ResourceKind)] = [:]
     /// During a list: the recorded objects that it has not shown yet.
     private var unlisted: Set<ObjectKey> = []
-    /// From the start of a list until one succeeds.
+    /// From the request for a list until one succeeds.
     private var isListing: Bool = true
     /// When the API server last confirmed all records.
     private var lastContact: Timestamp?
@@ -86,7 +86,10 @@ actor WorkloadRecorder {
         let limit: Duration = context.cluster.staleAfter
         defer { silence += time }
         if isListing, lastContact != nil, silence > .zero, silence + time >= limit { report(.pending(.stale)) }
-        return !isListing && silence >= limit / 3
+        guard !isListing, silence >= limit / 3 else { return false }
+        // A second request would cancel the first before its list has begun, and the kind would never become stale.
+        isListing = true
+        return true
     }
 
     /// Marks the kind as pending unless the API server has confirmed it since `time`.
