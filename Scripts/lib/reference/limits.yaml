@@ -178,7 +178,7 @@ Objects:
 
 Direct writes:
 - what: open requests of one agent
-  source: [WriteJudge+Approvals.swift, 'maximumOpenRequests: Int = ']
+  source: [WriteJudge+Requests.swift, 'maximumOpenRequests: Int = ']
   past: further writes that need approval are denied
 - what: changed objects in one `interlock submit`
   source: [RequestedWrite.swift, 'maximumInTask: Int = ']
@@ -211,7 +211,7 @@ Direct writes:
   source: [ChangeTarget.swift, 'Name of the target', '.maximumLength(']
   past: the write is denied
 - what: time for which an approver's denial also applies to the same write
-  source: [WriteJudge+Approvals.swift, 'denialTime: Duration = .seconds(']
+  source: [WriteJudge+Requests.swift, 'denialTime: Duration = .seconds(']
   unit: seconds
   past: the write creates a new request
 - what: reservation for a write that the API server has not stored
