@@ -25,6 +25,7 @@ package struct LeaseReading: Sendable {
     package var size: LeasedSize?
     /// For a workload that somebody has taken over: the hourly cost of its present spec.
     package var requestedHourly: Money?
+    package var requestedCurrency: String?
     /// Whether that cost is the one at the maximum of an autoscaler.
     package var isAutoscaled: Bool = false
     /// Nil while pods or nodes are unread.

@@ -95,6 +95,7 @@ struct WorkloadEnder: Sendable {
                     (reading.requestedHourly, reading.isAutoscaled) = (
                         input.requestedHourly, change.mostReplicas != nil
                     )
+                    reading.requestedCurrency = input.currency
                 }
             } catch  where !needsSize {
                 // A takeover must not wait for its price. Its notice then has the last known one.
