@@ -119,14 +119,18 @@ enum StepMachine {
 extension GuardedSnapshot {
     /// Whether the end of a lease or a grant has suspended it since that time.
     func wasEnded(since start: Timestamp) -> Bool {
-        (spec["runPolicy"] ?? spec)["suspend"] == true
-            && (managedFields?.arrayValue ?? []).contains { entry in
-                let fields: JSONValue? = entry[path: "fieldsV1", "f:spec"]
-                let time: Timestamp? = entry["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
-                return entry["manager"] == .string(OwnedObjects.manager)
-                    && (fields?["f:runPolicy"] ?? fields)?["f:suspend"] != nil
-                    && time.map { $0 >= start.withoutFraction } == true
-            }
+        (spec["runPolicy"] ?? spec)["suspend"] == true && hasWriteOfInterlock(to: "suspend", since: start)
+    }
+
+    /// - Parameter field: of the spec, or of its run policy.
+    func hasWriteOfInterlock(to field: String, since start: Timestamp) -> Bool {
+        (managedFields?.arrayValue ?? []).contains { entry in
+            let fields: JSONValue? = entry[path: "fieldsV1", "f:spec"]
+            let time: Timestamp? = entry["time"]?.stringValue.flatMap(Timestamp.init(parsing:))
+            return entry["manager"] == .string(OwnedObjects.manager)
+                && (fields?["f:runPolicy"] ?? fields)?["f:\(field)"] != nil
+                && time.map { $0 >= start.withoutFraction } == true
+        }
     }
 }
 

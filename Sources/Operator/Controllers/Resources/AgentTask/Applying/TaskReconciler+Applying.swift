@@ -95,11 +95,21 @@ extension TaskReconciler {
         }
     }
 
+    /// Whether the end of its lease has just lowered the replicas of a workload, which the ledger does not show yet.
+    private func isScaledByEnd(_ live: GuardedSnapshot?, since start: Timestamp?) -> Bool {
+        guard let live, let start, live.hasWriteOfInterlock(to: "replicas", since: start),
+            let lease = context.cluster.workloadLeases.last(where: { $0.uid == live.metadata.uid })
+        else { return false }
+        return lease.stoppedAt == nil && lease.endedAt == nil && lease.until.map { $0 <= context.now() } == true
+    }
+
     func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         var action: StepAction = step.action(on: live)
         // A suspended workload counts as ready, and the ledger shows its end a moment later.
-        let isEnded: Bool = action == .done && step.status.startedAt.map { live?.wasEnded(since: $0) } == true
+        let isEnded: Bool =
+            (action == .done && step.status.startedAt.map { live?.wasEnded(since: $0) } == true)
+            || (action.isFailure && isScaledByEnd(live, since: step.status.startedAt))
         if isEnded { action = .wait("Interlock is ending \(step.admitted.title)") }
         if isEnded || action.isFailure, let uid = live?.metadata.uid, let start = step.status.startedAt,
             let end = context.cluster.workloadLeases.last(where: { $0.uid == uid }), let cause = end.cause,
