@@ -138,19 +138,19 @@ struct NamespaceSums: Sendable {
         to workload: inout Workload
     ) {
         guard let estimate = workload.estimate else { return }
-        let starts: WorkloadShape.Starts? = tree.branches[cronJob]?.shape?.overlappingStarts
+        let starts: OverlappingStarts? = tree.branches[cronJob]?.shape?.overlappingStarts
         var (included, further): (WorkloadAmount, WorkloadAmount) = (.zero, .zero)
         for (job, subtree) in runs {
             let amount: WorkloadAmount = subtree.workload.whole
             let branch: OwnerTree.Branch? = tree.branches[job]
-            let due: Int64? = job.name.split(separator: "-").last.flatMap { Int32($0) }.map { Int64($0) * 60 }
-            let delay: Int64 = branch?.startedAt.flatMap { start in due.map { start.second - $0 } } ?? 0
+            let due: Timestamp? = cronJob.scheduledStart(ofJob: job.name)
+            let delay: Int64 = branch?.startedAt.flatMap { start in due.map { start.second - $0.second } } ?? 0
             let isCurrent: Bool =
                 starts.map { starts in
                     amount.gpuUnits <= estimate.gpuUnits / starts.runs
                         && branch?.shape.map { starts.include($0, delay: delay) } != false
                 } ?? true
-            if isCurrent, cronJob.includes(named: job.name) { included += amount } else { further += amount }
+            if isCurrent, due != nil { included += amount } else { further += amount }
         }
         workload.idle = estimate.beyond(included)
         workload.whole = workload.whole.atLeast(estimate + further)

@@ -1,4 +1,5 @@
 import InterlockAPI
+import KubeCore
 
 /// Names an object within its namespace.
 package struct WorkloadID: Sendable, Hashable, Comparable {
@@ -24,12 +25,14 @@ package struct WorkloadID: Sendable, Hashable, Comparable {
 
 extension WorkloadID {
     /// False for a Job of a CronJob that its schedule has not started.
-    ///
+    func includes(named name: String) -> Bool { kind != .cronJob || scheduledStart(ofJob: name) != nil }
+
     /// Kubernetes names a scheduled Job after its minute since 1970. Unlike an annotation, no later write can change that.
-    func includes(named name: String) -> Bool {
-        guard kind == .cronJob else { return true }
-        guard let match = name.wholeMatch(of: /(.+)-([0-9]{8})/) else { return false }
+    func scheduledStart(ofJob name: String) -> Timestamp? {
         // A date such as 20270101 would be a minute of 2008.
-        return match.1 == self.name && match.2 >= "26000000"
+        guard let match = name.wholeMatch(of: /(.+)-([0-9]{8})/), match.1 == self.name, let minute = Int64(match.2),
+            minute >= 26_000_000
+        else { return nil }
+        return Timestamp(seconds: minute * 60)
     }
 }

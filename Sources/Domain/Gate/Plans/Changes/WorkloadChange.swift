@@ -167,7 +167,7 @@ final class WorkloadChange: Sendable {
             resumesRun
             ? most.after.pods
             : enlargesPods ? context.earlierPods(of: change, asLargeAs: most.after, in: request.namespace, pools) : 0
-        if let starts = new?.overlappingStarts, starts.excludeLateRun, change.canStartRun {
+        if let starts = new?.overlappingStarts, starts.deadline != nil, change.canStartRun {
             lateRunGPUs = most.after.gpusOutside / (starts.runs + change.runningJobs.count)
         } else {
             lateRunGPUs = 0
