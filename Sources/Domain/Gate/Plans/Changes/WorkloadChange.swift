@@ -199,43 +199,6 @@ final class WorkloadChange: Sendable {
         scaler = changes.first { $0.through != nil }.flatMap { Self.scaler(of: $0, in: request) }
     }
 
-    /// With the widest range that its autoscalers allow on each side.
-    fileprivate static func shapes(of changes: [TargetChange], _ kinds: WorkloadKinds, withAllRequests: Bool = false)
-        -> (before: WorkloadShape?, after: WorkloadShape?)
-    {
-        let scalings = changes.filter { $0.through != nil && $0.state.minReplicasAfter != nil }
-        func most(_ side: KeyPath<TargetChange, JSONValue?>) -> Int? {
-            let limits = scalings.compactMap { $0[keyPath: side]?["replicas"]?.integerValue }
-            return (limits.map { Int(clamping: $0) } + changes.compactMap(\.mostReplicas)).max()
-        }
-        var (old, new) = kinds.shapes(of: changes[0], withAllRequests: withAllRequests)
-        // Otherwise each move of a nightly schedule could start one more run beside those that the earlier moves have started.
-        if new?.overlappingStarts != nil, changes[0].canStartRun {
-            new = new?.adding(runs: changes[0].runningJobs.count)
-        }
-        return (
-            old?.scaled(
-                least: changes[0].wakes ? 0 : changes.compactMap(\.state.minReplicasBefore).max(), most: most(\.before)),
-            new?.scaled(least: changes.compactMap(\.state.minReplicasAfter).max(), most: most(\.after))
-        )
-    }
-
-    fileprivate static func mayGrow(from old: WorkloadShape?, to new: WorkloadShape?, _ changes: [TargetChange]) -> Bool
-    {
-        guard let new else { return false }
-        // The shape of a DaemonSet leaves out which nodes it selects.
-        if changes[0].kind == .daemonSet, new.mayCost,
-            PodView.template(in: changes[0].before).placement != PodView.template(in: changes[0].after).placement
-        {
-            return true
-        }
-        guard new.unknown != nil || old?.unknown != nil else { return new.mayGrow(from: old ?? WorkloadShape()) }
-        guard new.mayCost else { return false }
-        let raisesMinimum = changes.contains { ($0.state.minReplicasAfter ?? 0) > ($0.state.minReplicasBefore ?? 0) }
-        let differences = changes.flatMap { JSONDifference.between(before: $0.before, after: $0.after) }
-        return old?.unknown == nil || raisesMinimum || !differences.allSatisfy(\.stopsOrShrinks)
-    }
-
     /// Pods without a device can launch GPU nodes, which only the cluster tells. Without a price, their number decides.
     private static func takesMoreGPUNodes(
         from old: WorkloadShape?, to new: WorkloadShape?, in namespace: String, _ pools: PoolRoom, _ prices: PriceTable
@@ -346,14 +309,5 @@ extension PlannedLease {
             let all = change.after?["replicas"]?.integerValue, all > 0
         else { return after > 0 ? Int(min(1_000, (before * 1_000 + after - 1) / after)) : 1_000 }
         return Int(min(1_000, (Int128(kept) * 1_000 + Int128(all) - 1) / Int128(all)))
-    }
-}
-
-extension WorkloadKinds {
-    /// False if the changes of one workload, the direct one first, certainly add nothing.
-    package func mayGrow(by changes: [TargetChange]) -> Bool {
-        guard !changes.isEmpty else { return false }
-        let (old, new) = WorkloadChange.shapes(of: changes, self)
-        return WorkloadChange.mayGrow(from: old, to: new, changes)
     }
 }
