@@ -122,6 +122,8 @@ extension GuardedSnapshot {
         (spec["runPolicy"] ?? spec)["suspend"] == true && hasWriteOfInterlock(to: "suspend", since: start)
     }
 
+    /// `FieldWriter` cannot tell, because it leaves out Interlock's own entries.
+    ///
     /// - Parameter field: of the spec, or of its run policy.
     func hasWriteOfInterlock(to field: String, since start: Timestamp) -> Bool {
         (managedFields?.arrayValue ?? []).contains { entry in

@@ -95,27 +95,30 @@ extension TaskReconciler {
         }
     }
 
-    /// Whether the end of its lease has just lowered the replicas of a workload, which the ledger does not show yet.
-    private func isScaledByEnd(_ live: GuardedSnapshot?, since start: Timestamp?) -> Bool {
-        guard let live, let start, live.hasWriteOfInterlock(to: "replicas", since: start),
-            let lease = context.cluster.workloadLeases.last(where: { $0.uid == live.metadata.uid })
-        else { return false }
-        return lease.stoppedAt == nil && lease.endedAt == nil && lease.until.map { $0 <= context.now() } == true
+    /// What a step that is done or has failed does instead if the end of a lease or a grant has stopped its workload; nil if none has.
+    private func ending(
+        of live: GuardedSnapshot, titled title: String, since start: Timestamp, insteadOf action: StepAction
+    )
+        -> StepAction?
+    {
+        // A suspended workload counts as ready.
+        guard action.isFailure || live.wasEnded(since: start) else { return nil }
+        let lease: WorkloadLease? = context.cluster.workloadLeases.last { $0.uid != nil && $0.uid == live.metadata.uid }
+        if let cause = lease?.cause, lease?.stoppedAt.map({ $0 >= start.withoutFraction }) == true {
+            return .fail("Interlock ended \(title) before it was ready: \(cause)")
+        }
+        // The ledger shows an end a moment after the workload does.
+        let isDue: Bool =
+            lease?.stoppedAt == nil && lease?.endedAt == nil && lease?.until.map { $0 <= context.now() } == true
+        let isEnding: Bool = !action.isFailure || (isDue && live.hasWriteOfInterlock(to: "replicas", since: start))
+        return isEnding ? .wait("Interlock is ending \(title)") : nil
     }
 
     func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         var action: StepAction = step.action(on: live)
-        // A suspended workload counts as ready, and the ledger shows its end a moment later.
-        let isEnded: Bool =
-            (action == .done && step.status.startedAt.map { live?.wasEnded(since: $0) } == true)
-            || (action.isFailure && isScaledByEnd(live, since: step.status.startedAt))
-        if isEnded { action = .wait("Interlock is ending \(step.admitted.title)") }
-        if isEnded || action.isFailure, let uid = live?.metadata.uid, let start = step.status.startedAt,
-            let end = context.cluster.workloadLeases.last(where: { $0.uid == uid }), let cause = end.cause,
-            end.stoppedAt.map({ $0 >= start.withoutFraction }) == true
-        {
-            action = .fail("Interlock ended \(step.admitted.title) before it was ready: \(cause)")
+        if let live, let start = step.status.startedAt, action == .done || action.isFailure {
+            action = ending(of: live, titled: step.admitted.title, since: start, insteadOf: action) ?? action
         }
         if case .wait = action, let repair = try await repair(waitingFor: step) {
             action = .fail("\(step.admitted.title) was not ready when AgentTask \(repair) came to repair it")
