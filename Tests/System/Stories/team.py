@@ -115,7 +115,8 @@ class Team:
         }
 
     def replace_pod(self, role):
-        (old,) = until("it is ready", lambda: self.ready_pods(role))
+        # After a rollout, the former pod is still ready for a moment while it terminates.
+        (old,) = until("one pod is ready", lambda: len(pods := self.ready_pods(role)) == 1 and pods)
         self.person.delete(make("Pod", old, self.name))
         (new,) = until("it is replaced", lambda: self.ready_pods(role) - {old})
         return new
