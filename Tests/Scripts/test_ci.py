@@ -44,6 +44,12 @@ class Stages(ProjectTest):
         for level, parts in zip(["all", ""], re.findall(r"'(\[.*\])'", workflow), strict=True):
             self.assertEqual(self.stages(*first, *json.loads(parts)), self.stages(level))
 
+    def test_only_the_run_for_each_change_limits_the_time_of_the_stories(self):
+        self.stand_in("Scripts/suites/stories", 'echo "stories $*" >>calls')
+        self.assertRegex("\n".join(self.stages("")), r"(?m)^stories --minutes 7\d$")
+        for arguments in "all", "contract":
+            self.assertIn("stories", self.stages(arguments))
+
     def test_releases_and_the_nightly_run_have_all_parts(self):
         for name in "release", "nightly":
             self.assertRegex((ROOT / f".github/workflows/{name}.yml").read_text(), r"ci\.yml\s+with:\s+all: true")

@@ -1,7 +1,9 @@
 """Tells stories side by side, each in its own namespace. Scripts/suites/stories starts the cluster and calls this."""
 
 import argparse
+import functools
 import json
+import math
 import os
 import random
 import statistics
@@ -50,6 +52,8 @@ overloaded = []
 # Beyond so many stories at a time, another one starts only while at most so many threads per core wait for their turn.
 LEAST_WIDTH, MOST_LOAD = 8, 1.75
 running = set()
+# With fewer minutes, not even a fast machine tells all stories.
+FULL_RUN_MINUTES = 25
 
 
 def wait_for_room():
@@ -63,7 +67,8 @@ def wait_for_room():
             return
 
 
-def tell(world, name, turn, prefix="story"):
+def tell(world, name, turn, prefix="story", last_start=math.inf):
+    """Returns whether the story has passed; None if it could not start in time."""
     plot = find(name)
     kinds = {
         "pool": PoolStory,
@@ -89,6 +94,8 @@ def tell(world, name, turn, prefix="story"):
     story = kinds.get(plot.end, EndStory)(world, f"{prefix}-{name}", plot)
     try:
         with turn:
+            if time.time() > last_start:
+                return None
             wait_for_room()
             running.add(story)
             story.set_up()
@@ -116,6 +123,7 @@ def parse():
     parser.add_argument("--new", type=int, default=0, metavar="COUNT", help="tell so many stories with new seeds")
     parser.add_argument("--series", type=int, default=0, metavar="COUNT", help="send so many series with new seeds")
     parser.add_argument("--width", type=int, default=24, help="most stories at a time (default: 24)")
+    parser.add_argument("--minutes", type=float, default=math.inf, help="start no story after so many minutes")
     options = parser.parse_args()
     for name in options.stories:
         if not find(name):
@@ -124,18 +132,24 @@ def parse():
     first, share = random.randrange(10**9), options.series // options.width + 1
     seeds = range(first, first + options.series)
     names += [f"s{seed}-{min(seed + share - 1, seeds[-1])}" for seed in seeds[::share]]
-    return names or [*FIXED_SERIES, *map(str, FIXED_SEEDS), *NAMED], options.width
+    names = names or [*FIXED_SERIES, *map(str, FIXED_SEEDS), *NAMED]
+    if options.minutes < FULL_RUN_MINUTES:
+        # Otherwise the same kinds of stories would be left out each time.
+        print(f"the order of the stories has the seed {first}", flush=True)
+        random.Random(first).shuffle(names)
+    return names, options.width, time.time() + 60 * options.minutes
 
 
 def main():
-    names, width = parse()
+    names, width, last_start = parse()
     world = World(os.environ["INTERLOCK"], Path(os.environ["STORY_CLUSTER"]))
     try:
         world.set_up(nodes=width + 4)
         print(f"telling {len(names)} stories; each takes two to four minutes", flush=True)
         with ThreadPoolExecutor(width) as pool:
             turn = threading.Semaphore(2)
-            told = [pool.submit(tell, world, name, turn) for name in names if name not in ALONE]
+            start = functools.partial(pool.submit, tell, world, turn=turn, last_start=last_start)
+            told = [start(name) for name in names if name not in ALONE]
             while wait(told, timeout=UPTIME * (1 + len(world.outages)) - SETTLING).not_done:
                 world.is_restart_near = True
                 if not wait(told, timeout=SETTLING).not_done:
@@ -143,7 +157,7 @@ def main():
                 with world.uptime.alone():
                     world.restart_controller()
             for name in (name for name in names if name in ALONE):
-                told.append(pool.submit(tell, world, name, turn))
+                told.append(start(name))
                 wait(told)
             if int(os.environ.get("TEST_ATTEMPTS", "1")) > 1 and len(overloaded) <= MOST_SECOND_TRIES:
                 for name in list(overloaded):
@@ -156,8 +170,11 @@ def main():
         print(f"FAILED a simulated controller: {crash}")
     if outcomes:
         print(summary())
-    passed = sum(story.result() for story in told)
-    failed = len(names) - passed + len(set(crashes))
+    results = [story.result() for story in told]
+    passed, skipped = results.count(True), results.count(None)
+    if skipped:
+        print(f"skipped: {skipped} of {len(names)} stories had no time to start; make stories tells all")
+    failed = len(names) - passed - skipped + len(set(crashes))
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
