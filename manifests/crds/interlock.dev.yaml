@@ -15607,6 +15607,9 @@ spec:
                                 justification:
                                   description: Reason that the user gave, up to 200 characters.
                                   type: string
+                                digest:
+                                  description: Digest that the user wrote, if it is that of an earlier plan.
+                                  type: string
                               required:
                               - by
                               - answer

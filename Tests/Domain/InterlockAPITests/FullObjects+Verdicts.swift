@@ -39,7 +39,7 @@ extension FullObjects {
             omission: why
             occurrences:
             - {at: "2026-11-21T10:08:59Z", count: 2, name: db, task: t, command: c, plan: \(digest),
-               answers: [{by: alice, person: Alice, answer: Deny, method: APIServer, justification: costly}]}
+               answers: [{by: alice, person: Alice, answer: Deny, method: APIServer, justification: costly, digest: "sha256:ab"}]}
 
         """
 }

@@ -21,7 +21,7 @@ VERSIONS = {
     "admissionregistration.k8s.io/v1": "ValidatingWebhookConfiguration MutatingWebhookConfiguration",
     "coordination.k8s.io/v1": "Lease",
     "apiextensions.k8s.io/v1": "CustomResourceDefinition",
-    "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger",
+    "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger VerdictRecord",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",
     "gateway.networking.k8s.io/v1": "HTTPRoute GRPCRoute",
     "kubeflow.org/v1": "PyTorchJob",

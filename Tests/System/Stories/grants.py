@@ -2,6 +2,7 @@
 
 import functools
 import json
+import re
 import time
 
 from api import Failure, Refusal, make, require, run, seconds, until
@@ -515,6 +516,28 @@ class GrantStory(EndStory):
         until("the grant's Job runs", lambda: self.status(job).get("ready"))
         until("the draft is still there", has_draft, every=5)
         self.note = "the replay knew the end of the grant"
+
+    def carried_approval(self):
+        """An approval also counts for the plan that follows when a further rule is removed."""
+        rules = [{"name": user, "when": "true", "from": {"users": [user]}} for user in ("alice", "carol")]
+        spec = {"match": {"namespaces": [self.name]}, "approvals": rules}
+        policy = self.create(make("GuardPolicy", f"{self.name}-rules", spec=spec))
+        task = self.submit("grant", grant={"duration": "1h", "gpus": 1, "budget": "100"})
+
+        def counts():
+            digest = self.status(task)["plan"]["digest"]
+            self.interlock("approve", "grant", "-m", "go", "--yes", "--digest", digest, check=False)
+            return any(given["counts"] for given in self.status(task).get("approvals", {}).get("given", []))
+
+        until("the plan needs both", lambda: "carol" in json.dumps(self.status(task).get("approvals")))
+        until("the first approval counts", counts, every=2)
+        patiently(lambda: self.admin.patch(policy, {"spec": {"approvals": rules[:1]}}))
+        until("the grant is admitted", lambda: self.status(task).get("grant"))
+        record = self.admin.collection("VerdictRecord", self.name)
+        until("its verdict is recorded", lambda: '"answers"' in json.dumps(self.admin.send("GET", record)))
+        outcomes = re.findall(r"Approved .* grant +(\w+)", self.interlock("history"))
+        require(outcomes == ["Active"], f"the history has {outcomes}")
+        self.note = "the history has the approval once"
 
     def extension(self):
         self.begin(gpus=1)

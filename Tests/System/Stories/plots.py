@@ -82,7 +82,7 @@ METHODS = {
         audited-grant slow-scale-down slow-wake restored-room slow-deletion wider-autoscaler longer-grace deleting-tasks
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
-        granted-reload routed-grant
+        granted-reload routed-grant carried-approval
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout

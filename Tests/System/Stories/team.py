@@ -166,9 +166,12 @@ class Team:
         with self.undisturbed(), ThreadPoolExecutor() as pool:
             return [text for text in pool.map(self.refusal_of, writes) if text]
 
-    def request(self, name, **spec):
+    def submit(self, name, **spec):
         reasons = {"agent": "bot", "objective": "Run an experiment", "justification": "It is due today"}
-        task = patiently(lambda: self.agent.create(make("AgentTask", name, self.name, spec=reasons | spec)))
+        return patiently(lambda: self.agent.create(make("AgentTask", name, self.name, spec=reasons | spec)))
+
+    def request(self, name, **spec):
+        task = self.submit(name, **spec)
         self.admit(task)
         return task
 

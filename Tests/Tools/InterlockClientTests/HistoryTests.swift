@@ -44,6 +44,29 @@ struct HistoryTests {
         #expect(entry.change == nil && entry.digest == Fixture.otherDigest)
     }
 
+    @Test("an approval that has carried over to a later plan is listed once", arguments: [true, false])
+    func carriedOver(isLatest: Bool) throws {
+        let approval = Fixture.approval(by: "alice", counts: isLatest) { $0.digest = Fixture.otherDigest }
+        let task = Fixture.task {
+            $0.status.phase = .succeeded
+            $0.status.approvals?.given = [approval]
+            $0.status.approvals?.used = [UsedApproval.mark(of: approval)]
+        }
+        var occurrence = VerdictOccurrence()
+        (occurrence.at, occurrence.name, occurrence.plan) = (Fixture.now, task.metadata.name, Fixture.digest)
+        occurrence.answers = [RecordedAnswer(approval, on: Fixture.digest)]
+        var group = VerdictGroup()
+        (group.outcome, group.occurrences) = (.approved, [occurrence])
+        var record = VerdictRecord(metadata: task.metadata)
+        record.status.groups = [group]
+
+        var history = History(.init(since: Timestamp(seconds: 0)))
+        history.add(ListedObject(PackedJSON(task.json), kind: AgentTask.kind))
+        history.add(try VerdictRecord(json: record.json))
+        #expect(history.entries.map(\.outcome) == [isLatest ? "Succeeded" : "Admitted"])
+        #expect((history.entries.first?.change != nil) == isLatest)
+    }
+
     @Test("an admitted edit of a pool keeps its own requester while another edit is pending")
     func directEdit() throws {
         let used = Fixture.approval(by: "alice", counts: false) { $0.digest = Fixture.otherDigest }

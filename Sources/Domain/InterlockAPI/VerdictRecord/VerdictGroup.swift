@@ -1,4 +1,5 @@
 import KubeCore
+import Text
 
 /// The repeats of one change by one requester that got the same verdict.
 package struct VerdictGroup: SchemaObject {
@@ -112,10 +113,13 @@ package struct RecordedAnswer: SchemaObject {
     package var answer: ApprovalAnswer = .approve
     package var method: ApprovalMethod = .unverified
     package var justification: String?
+    package var digest: String?
 
     package init() {}
 
-    package init(_ given: GivenApproval) {
+    /// - Parameter plan: the digest of the plan that the decision counted for.
+    package init(_ given: GivenApproval, on plan: String) {
+        digest = DigestText.begins(plan, with: given.digest) ? nil : given.digest
         by = given.by
         person = given.person
         answer = given.answer
@@ -130,5 +134,6 @@ package struct RecordedAnswer: SchemaObject {
         .required("answer", \.answer, "What the user decided."),
         .required("method", \.method, "How the user's identity was proven."),
         .optional("justification", \.justification, "Reason that the user gave, up to 200 characters."),
+        .optional("digest", \.digest, "Digest that the user wrote, if it is that of an earlier plan."),
     ]
 }

@@ -55,7 +55,8 @@ extension HistoryEntry {
                 method: answer.method,
                 justification: answer.justification ?? "", kind: group.kindName,
                 key: ObjectKey(namespace: namespace, name: name),
-                name: NamedKind(word: group.kindName)?.argument(name) ?? name, digest: digest, change: group.summary,
+                name: NamedKind(word: group.kindName)?.argument(name) ?? name,
+                digest: answer.digest.map { "sha256:" + DigestText.digits(of: $0) } ?? digest, change: group.summary,
                 requester: group.user,
                 outcome: group.hasPassed ? "Admitted" : ConditionReason.denied)
         }
@@ -94,9 +95,15 @@ extension GuardedObject {
         }
     }
 
+    /// An answer also counts for a later plan that stays within the terms of the plan that it names.
+    private func digest(decidedBy answer: GivenApproval) -> String {
+        (answer.counts ? plan?.digest ?? admittedBy?.digest : nil) ?? answer.digest
+    }
+
     private func entry(for answer: GivenApproval) -> HistoryEntry {
         var entry = entry(
-            .init(answer.answer), by: answer.by, at: answer.at, of: answer.digest, didAdmit: isUsed(answer))
+            .init(answer.answer), by: answer.by, at: answer.at, of: digest(decidedBy: answer), didAdmit: isUsed(answer))
+        entry.digest = "sha256:" + DigestText.digits(of: answer.digest)
         (entry.person, entry.method, entry.justification) = (answer.person, answer.method, answer.justification)
         return entry
     }

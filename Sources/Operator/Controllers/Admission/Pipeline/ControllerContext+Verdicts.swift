@@ -18,7 +18,7 @@ extension ControllerContext {
         occurrence.name = request.metadata.name
         occurrence.plan = assessment.plan.digest
         occurrence.answers = result.approvals.given.filter { $0.counts && ($0.answer != .deny) == result.isAdmitted }
-            .prefix(16).map(RecordedAnswer.init)
+            .prefix(16).map { RecordedAnswer($0, on: assessment.plan.digest) }
         // A write is in the record already, so its task adds only what people decided.
         let isRequestOnly: Bool = task?.spec.isAppliedByRequester == true
         if occurrence.answers.isEmpty {
