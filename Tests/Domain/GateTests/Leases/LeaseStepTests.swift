@@ -103,9 +103,10 @@ struct LeaseStepTests {
         (world.lease.hourly, world.live["status"]) = (Money(40), ["ready": 4])
         world.write(isRaised ? ["parallelism": 6] : LeaseWorld.image("smaller"), as: "kubectl")
         var reading = LeaseReading(live: world.live)
-        reading.requestedHourly = Money(isRaised ? 60 : 20)
+        (reading.requestedHourly, reading.currency) = (Money(isRaised ? 60 : 20), "EUR")
         let lease = LeaseStep(world.lease, reading, term: nil, at: world.now).lease
         #expect(lease.isForeign == true && lease.hourly == reading.requestedHourly)
+        #expect(lease.currency == "EUR")
     }
 
     @Test(

@@ -12,8 +12,6 @@ extension GateInput {
     /// What the pods of that workload cost together; nil if they have no price.
     package var requestedHourly: Money? { (changes.first?.workload?.after.hourly).flatMap { $0 > .zero ? $0 : nil } }
 
-    package var currency: String? { context.prices.currency }
-
     /// What an approver has to accept before the request joins its grant, in words; nil if nothing.
     package var unacceptedByGrant: String? {
         let values: [String] = changes.flatMap { change in

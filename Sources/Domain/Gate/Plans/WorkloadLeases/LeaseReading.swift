@@ -25,9 +25,10 @@ package struct LeaseReading: Sendable {
     package var size: LeasedSize?
     /// For a workload that somebody has taken over: the hourly cost of its present spec.
     package var requestedHourly: Money?
-    package var requestedCurrency: String?
     /// Whether that cost is the one at the maximum of an autoscaler.
     package var isAutoscaled: Bool = false
+    /// Of the prices, which can be known before the pods are.
+    package var currency: String?
     /// Nil while pods or nodes are unread.
     package var costs: LeaseCosts?
     /// Nil if they are not needed, or if `problem` says why they are unknown.

@@ -229,7 +229,7 @@ package struct LeaseStep: Sendable {
         if takeover == .rewritten || reading.isAutoscaled, let requested = reading.requestedHourly {
             lease.hourly = requested
         }
-        lease.currency = lease.currency ?? reading.costs?.currency ?? reading.requestedCurrency
+        lease.currency = lease.currency ?? reading.currency
     }
 
     /// Gives or withdraws the notice, and begins the end after it.

@@ -57,6 +57,7 @@ struct WorkloadEnder: Sendable {
     private func read(term: LeaseStep.Term?) async throws -> LeaseReading {
         var reading = LeaseReading(live: try await reader.workload(of: lease))
         (reading.costs, reading.awaitedTasks) = (costs, reader.openTasks.filter(lease.awaits))
+        reading.currency = context.cluster.prices(at: context.now()).currency
         guard let live = reading.live else {
             if lease.from != nil, lease.endedAt == nil { reading.hasLeftPods = try await hasLeftPods() }
             return reading
@@ -95,7 +96,6 @@ struct WorkloadEnder: Sendable {
                     (reading.requestedHourly, reading.isAutoscaled) = (
                         input.requestedHourly, change.mostReplicas != nil
                     )
-                    reading.requestedCurrency = input.currency
                 }
             } catch  where !needsSize {
                 // A takeover must not wait for its price. Its notice then has the last known one.
