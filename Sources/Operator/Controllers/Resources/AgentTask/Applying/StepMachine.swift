@@ -114,6 +114,22 @@ enum StepMachine {
         }
         return "waiting for \(title): \(ready.message)"
     }
+
+    /// The action of a step that is done or has failed, unless the end of a lease or a grant has stopped its workload.
+    static func action(
+        _ result: StepAction, on live: GuardedSnapshot, titled title: String, under lease: WorkloadLease?,
+        since start: Timestamp, now: Timestamp
+    ) -> StepAction {
+        // A suspended workload counts as ready.
+        guard result.isFailure || live.wasEnded(since: start) else { return result }
+        if let cause = lease?.cause, lease?.stoppedAt.map({ $0 >= start.withoutFraction }) == true {
+            return .fail("Interlock ended \(title) before it was ready: \(cause)")
+        }
+        // The ledger shows an end a moment after the workload does.
+        let isDue: Bool = lease?.stoppedAt == nil && lease?.endedAt == nil && lease?.until.map { $0 <= now } == true
+        let isEnding: Bool = !result.isFailure || (isDue && live.hasWriteOfInterlock(to: "replicas", since: start))
+        return isEnding ? .wait("Interlock is ending \(title)") : result
+    }
 }
 
 extension GuardedSnapshot {

@@ -95,30 +95,15 @@ extension TaskReconciler {
         }
     }
 
-    /// What a step that is done or has failed does instead if the end of a lease or a grant has stopped its workload; nil if none has.
-    private func ending(
-        of live: GuardedSnapshot, titled title: String, since start: Timestamp, insteadOf action: StepAction
-    )
-        -> StepAction?
-    {
-        // A suspended workload counts as ready.
-        guard action.isFailure || live.wasEnded(since: start) else { return nil }
-        let lease: WorkloadLease? = context.cluster.workloadLeases.last { $0.uid != nil && $0.uid == live.metadata.uid }
-        if let cause = lease?.cause, lease?.stoppedAt.map({ $0 >= start.withoutFraction }) == true {
-            return .fail("Interlock ended \(title) before it was ready: \(cause)")
-        }
-        // The ledger shows an end a moment after the workload does.
-        let isDue: Bool =
-            lease?.stoppedAt == nil && lease?.endedAt == nil && lease?.until.map { $0 <= context.now() } == true
-        let isEnding: Bool = !action.isFailure || (isDue && live.hasWriteOfInterlock(to: "replicas", since: start))
-        return isEnding ? .wait("Interlock is ending \(title)") : nil
-    }
-
     func applyChange(_ step: inout TaskStep) async throws {
         let live = try await target(of: step)
         var action: StepAction = step.action(on: live)
         if let live, let start = step.status.startedAt, action == .done || action.isFailure {
-            action = ending(of: live, titled: step.admitted.title, since: start, insteadOf: action) ?? action
+            let lease: WorkloadLease? = context.cluster.workloadLeases.last {
+                $0.uid != nil && $0.uid == live.metadata.uid
+            }
+            action = StepMachine.action(
+                action, on: live, titled: step.admitted.title, under: lease, since: start, now: context.now())
         }
         if case .wait = action, let repair = try await repair(waitingFor: step) {
             action = .fail("\(step.admitted.title) was not ready when AgentTask \(repair) came to repair it")

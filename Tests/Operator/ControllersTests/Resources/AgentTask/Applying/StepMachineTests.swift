@@ -185,4 +185,24 @@ struct StepMachineTests {
                 change: TaskChange(), admitted: admitted, step: step, live: GuardedSnapshot(agent), isMarked: true,
                 now: now) == action)
     }
+
+    @Test("a step does not blame another write for the end of its lease, also before the ledger shows that end")
+    func endOfLease() throws {
+        let (start, failure) = (now + .seconds(-60), StepAction.fail("another write changed it"))
+        var lease = WorkloadLease()
+        lease.until = now
+        func action(afterScalingBy manager: String) throws -> StepAction {
+            var live = try #require(snapshot(Live(spec: 0)))
+            live.managedFields = [
+                ["manager": .string(manager), "time": now.json, "fieldsV1": ["f:spec": ["f:replicas": [:]]]]
+            ]
+            return StepMachine.action(failure, on: live, titled: "web", under: lease, since: start, now: now)
+        }
+        #expect(try action(afterScalingBy: OwnedObjects.manager) == .wait("Interlock is ending web"))
+        #expect(try action(afterScalingBy: "kubectl") == failure)
+        (lease.stoppedAt, lease.cause) = (now, "its lease has ended")
+        #expect(
+            try action(afterScalingBy: OwnedObjects.manager)
+                == .fail("Interlock ended web before it was ready: its lease has ended"))
+    }
 }
