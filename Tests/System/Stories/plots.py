@@ -71,7 +71,7 @@ METHODS = {
         new-hook failed-new-hook uninstall-hook adopted-volumes spread-pods unplanned-rollback immutable-field
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
-        scaled-sibling late-service
+        scaled-sibling late-service generated-release
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """

@@ -1351,6 +1351,17 @@ class ChartStory(ReleaseStory):
         data = self.admin.get(secret)["data"]
         require(data == {"password": "Mg=="}, f"the Secret has {data}")
 
+    def generated_release(self):
+        """Helm would generate another name for the repeated command, which the approval does not cover."""
+        self.role["metadata"]["name"] = "{{.Release.Name}}"
+        self.save(self.role)
+        text = self.helm("install", self.chart, "--generate-name")
+        task, name = re.search(r"interlock wait (\S+)", text), re.search(r"--generate-name with the name (\S+)\.", text)
+        require(task and name, f"the refusal lacks a request or the name: {text}")
+        self.admit(make("AgentTask", task[1], self.name))
+        text = self.helm("install", name[1], self.chart)
+        require("STATUS: deployed" in text, f"helm install: {text}")
+
     def long_names(self):
         for length in 300, 1024:
             self.role["metadata"]["name"] = "r" * length

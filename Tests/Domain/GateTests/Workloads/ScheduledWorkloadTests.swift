@@ -65,6 +65,17 @@ struct ScheduledWorkloadTests {
         #expect(try pods(Self.spec("0 2 * * *", policy: "Allow").merging(patch: queued)) == nil)
     }
 
+    @Test(
+        "a replaced run counts for its grace period beyond its deadline, and beside the next run only if they can meet",
+        arguments: [("0 2 * * *", 1, 2_100), ("*/30 * * * *", 2, 50_400)] as [(String, Int, Int64)])
+    func replaced(schedule: String, runs: Int, secondsPerDay: Int64) throws {
+        let pod: JSONValue = ["template": ["spec": ["terminationGracePeriodSeconds": 600]]]
+        let shape = try shape(
+            Self.spec(schedule, deadline: 1_500, policy: "Replace").merging(patch: ["jobTemplate": ["spec": pod]]))
+        #expect(shape.podSets.map(\.count) == [runs])
+        #expect(shape.duty?.seconds(within: Self.day) == secondsPerDay)
+    }
+
     @Test("no calendar month has more runs, or more at a time, than the bounds")
     func bounds() throws {
         let lengths: [Int64] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
