@@ -1396,6 +1396,13 @@ spec:
                               outage:
                                 description: Whether the target keeps no ready pod.
                                 type: boolean
+                              otherOutage:
+                                description: Whether a disruption budget, Service or route keeps no ready pod.
+                                type: string
+                                enum:
+                                - BudgetOutage
+                                - ServiceOutage
+                                - RouteOutage
                               dependents:
                                 description: Objects that are deleted with the target.
                                 type: array
@@ -1626,6 +1633,9 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
+                      surge:
+                        description: Whether the cause says that extra pods can exceed a GPU limit.
+                        type: boolean
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -8441,6 +8451,13 @@ spec:
                               outage:
                                 description: Whether the target keeps no ready pod.
                                 type: boolean
+                              otherOutage:
+                                description: Whether a disruption budget, Service or route keeps no ready pod.
+                                type: string
+                                enum:
+                                - BudgetOutage
+                                - ServiceOutage
+                                - RouteOutage
                               dependents:
                                 description: Objects that are deleted with the target.
                                 type: array
@@ -8671,6 +8688,9 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
+                      surge:
+                        description: Whether the cause says that extra pods can exceed a GPU limit.
+                        type: boolean
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -11771,6 +11791,13 @@ spec:
                               outage:
                                 description: Whether the target keeps no ready pod.
                                 type: boolean
+                              otherOutage:
+                                description: Whether a disruption budget, Service or route keeps no ready pod.
+                                type: string
+                                enum:
+                                - BudgetOutage
+                                - ServiceOutage
+                                - RouteOutage
                               dependents:
                                 description: Objects that are deleted with the target.
                                 type: array
@@ -12001,6 +12028,9 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
+                      surge:
+                        description: Whether the cause says that extra pods can exceed a GPU limit.
+                        type: boolean
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -15448,6 +15478,13 @@ spec:
                                 outage:
                                   description: Whether the target keeps no ready pod.
                                   type: boolean
+                                otherOutage:
+                                  description: Whether a disruption budget, Service or route keeps no ready pod.
+                                  type: string
+                                  enum:
+                                  - BudgetOutage
+                                  - ServiceOutage
+                                  - RouteOutage
                                 dependents:
                                   description: Objects that are deleted with the target.
                                   type: array

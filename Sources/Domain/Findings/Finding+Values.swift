@@ -13,8 +13,6 @@ extension Finding {
     package static let breakerCode: String = Finding.circuitBreakerOpen(policy: "", until: Timestamp(seconds: 0)).code
     package static let preemptionCode: String = Finding.preemptsPods(priorityClass: "", pods: 0).code
     package static let surgeCode: String = Finding.surgeExceedsGPUs(found: 0, limit: 0, policy: "").code
-    /// A plan that waits for another reason has only these words to show that finding.
-    package static let surgeWords: String = "new pods start beside the existing ones"
     /// Of the findings that can depend on what other workloads hold. The last two are those of CEL rules.
     package static let totalCodes: Set<String> = codes(of: [
         .tooManyGPUs(scope: "", before: 0, found: 0, limit: 0),

@@ -51,7 +51,7 @@ enum FullObjects {
                 pods: [{namespace: ml, name: train, node: node, gpus: 8, startedAt: "2026-11-21T10:08:59Z"}]}
               routine: [Scale]
               grant: g
-              effects: [{type: DataLost, text: deletes the volume data, dependents: [Pod a]}, {type: WorkLost, text: stops it, outage: true}]
+              effects: [{type: DataLost, text: deletes the volume data, dependents: [Pod a]}, {type: WorkLost, text: stops it, outage: true, otherOutage: BudgetOutage}]
               verb: Update
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval
@@ -78,6 +78,7 @@ enum FullObjects {
             explanation:
               digest: \(digest)
               cause: it deletes an agent
+              surge: true
               advice: add a line
               changes: [{name: more-h100, action: Delete agent devops-assistant, detail: ", now", loss: it is gone}]
               lease: 6h

@@ -9,9 +9,17 @@ package struct PlannedEffect: SchemaObject {
         case unknown = "Unknown"
     }
 
+    /// Something other than the target that keeps no ready pod. The terms of a plan contain these names.
+    package enum OtherOutage: String, SchemaEnum {
+        case budget = "BudgetOutage"
+        case service = "ServiceOutage"
+        case route = "RouteOutage"
+    }
+
     package var type: Kind = .unknown
     package var text: String = ""
     package var isOutage: Bool?
+    package var otherOutage: OtherOutage?
     package var dependents: [String] = []
 
     package init() {}
@@ -22,6 +30,7 @@ package struct PlannedEffect: SchemaObject {
         .required("type", \.type, "Kind of harm. WorkLost includes an interrupted service."),
         .required("text", \.text, "What happens, for people, such as: deletes the volume data-db-2."),
         .optional("outage", \.isOutage, "Whether the target keeps no ready pod."),
+        .optional("otherOutage", \.otherOutage, "Whether a disruption budget, Service or route keeps no ready pod."),
         .collection("dependents", \.dependents, "Objects that are deleted with the target.", .atomicItems),
     ]
 }

@@ -43,10 +43,11 @@ struct EmptiedService: Sendable, Hashable {
         return start < pointedAt
     }
 
-    /// A stored plan has only its text to show this loss.
-    static let outageWords: String = " without a ready pod"
-
-    var text: String { "leaves Service \(name)" + Self.outageWords }
+    var effect: PlannedEffect {
+        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod")
+        effect.otherOutage = .service
+        return effect
+    }
 }
 
 /// A workload, an autoscaler or a route beside the target. One that an operator or a CronJob has made stands for its owner.

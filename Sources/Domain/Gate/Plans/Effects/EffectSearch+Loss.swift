@@ -139,8 +139,8 @@ extension EffectSearch {
         let leaves: String = loss.isExact && loss.cause != .rollout ? "leaves" : "can leave"
         add(
             .workLost,
-            "\(leaves) \(PlannedEffect.shortage(max(0, left))) \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)"
-        )
+            "\(leaves) \(NumberText.count(max(0, left), "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)",
+            otherOutage: left > 0 ? nil : .budget)
     }
 
     /// The other workloads of a budget can be in a rollout or a scale-down, which goes on whatever the budget says.
@@ -184,11 +184,6 @@ extension EffectSearch {
         }
         return pod.workload ?? ("", "") == (change.kind.name, change.target)
     }
-}
-
-extension PlannedEffect {
-    /// The words for a disruption budget that is not met. A stored plan has only its text to show that no pod is left.
-    static func shortage(_ left: Int) -> String { "\(NumberText.count(left, "ready pod")) where PodDisruptionBudget" }
 }
 
 extension PodTransition {

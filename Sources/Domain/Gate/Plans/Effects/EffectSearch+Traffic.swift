@@ -33,16 +33,17 @@ extension EffectSearch {
                 lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
             let routes: [ServiceRoute] = isDeletion ? routes(to: change.target) : []
             let names: String = Self.list(routes.map(\.title))
+            let isBackend: Bool = !isOutage && !names.isEmpty
             let rest: String =
-                isOutage
-                ? ", and selects none that is ready now" : names.isEmpty ? "" : PlannedEffect.routedWords + names
+                isOutage ? ", and selects none that is ready now" : isBackend ? ", a backend of \(names)" : ""
             let isCutOff: Bool = !isDeletion && (isOutage || next.isEmpty) && isRoutedBeyondGrant()
             // Any other change that takes pods out needs a person anyway.
             let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
             let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + routes.map(peer) : []
             add(
                 .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
-                isOwnWork: isDeletion, isOutage: isOutage, reachesOthers: isCutOff, peers: peers)
+                isOwnWork: isDeletion, isOutage: isOutage, otherOutage: isBackend ? .route : nil,
+                reachesOthers: isCutOff, peers: peers)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }
@@ -186,11 +187,6 @@ extension EffectSearch {
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
     }
-}
-
-extension PlannedEffect {
-    /// Precedes the routes of a Service. A stored plan has only its text to show them.
-    static let routedWords: String = ", a backend of "
 }
 
 extension [String: String] {

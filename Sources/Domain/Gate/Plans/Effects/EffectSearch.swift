@@ -130,18 +130,21 @@ struct EffectSearch {
         for other in search.found {
             let effect: PlannedEffect = other.effect
             add(
-                effect.type, effect.text, isOutage: effect.isOutage == true, cause: "\(cause), which ",
+                effect.type, effect.text, isOutage: effect.isOutage == true, otherOutage: effect.otherOutage,
+                cause: "\(cause), which ",
                 reachesOthers: other.reachesOthers, dependents: effect.dependents)
         }
     }
 
     mutating func add(
-        _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false, cause: String = "",
+        _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false,
+        otherOutage: PlannedEffect.OtherOutage? = nil, cause: String = "",
         users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = [],
         readers: [RelatedObject] = [], peers: [ServicePeer] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
+        effect.otherOutage = otherOutage
         effect.dependents = PlannedEffect.entries(for: dependents)
         if !found.contains(where: { $0.effect == effect }) {
             found.append(
@@ -155,7 +158,7 @@ struct EffectSearch {
     mutating func add(_ service: EmptiedService) {
         emptiedServices.append(service)
         guard service.hasComeToDepend(since: service.workloadCreatedAt) || !service.routes.isEmpty else { return }
-        found.append(FoundEffect(effect: PlannedEffect(.workLost, service.text), service: service))
+        found.append(FoundEffect(effect: service.effect, service: service))
     }
 
     mutating func markAsCleanup() { isCleanup = true }

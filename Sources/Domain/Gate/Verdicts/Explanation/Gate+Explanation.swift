@@ -33,6 +33,7 @@ extension Gate {
             !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) })
         {
             explanation.cause += "; \(surge)"
+            explanation.hasSurge = input.surge(beyondLimitsOf: enforced) == nil ? nil : true
         }
         if assessment.verdict.decision == .requireApproval {
             for reason in input.lackOfRoomForRollback { explanation.cause += "; \(reason)" }

@@ -41,7 +41,7 @@ extension ChangeRequest {
                     || (!leaving.contains($0.name) && !own.owns($0)
                         && (isIncomplete || $0.hasComeToDepend(since: start)))
             }
-            if let needy, !isGranted { return "its rollback \(needy.text)" }
+            if let needy, !isGranted { return "its rollback \(needy.effect.text)" }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
             let mustServe: Bool =
                 change.kind == .service && !isGranted

@@ -27,7 +27,7 @@ extension GateInput {
     package func loss(beyond plan: PlanStatus, admittedAt start: Timestamp?) -> String? {
         // Helm writes the workloads of one budget or Service in any order, so any of them can be the last.
         let accepted: Set<String> = Set(
-            plan.changes.filter { !$0.isOnlyInRollback }.flatMap(\.effects).flatMap(\.sharedOutages))
+            plan.changes.filter { !$0.isOnlyInRollback }.flatMap(\.effects).compactMap(\.sharedOutage))
         // Nobody has relied on the pods of a workload that the plan itself creates, together with its autoscaler.
         for decoded in changes where decoded.change.through == nil || !plan.creates(decoded.change) {
             // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
@@ -155,8 +155,7 @@ extension OwnChanges {
 extension PlanStatus {
     /// Whether it says that the extra pods of rollouts can exceed a GPU limit.
     package func showsSurge(_ verdict: VerdictStatus?) -> Bool {
-        verdict?.rules.contains { $0.code == Finding.surgeCode } == true
-            || explanation?.cause.contains(Finding.surgeWords) == true
+        verdict?.rules.contains { $0.code == Finding.surgeCode } == true || explanation?.hasSurge == true
     }
 
     /// Without what autoscalers do to it.

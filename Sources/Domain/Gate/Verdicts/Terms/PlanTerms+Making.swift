@@ -101,17 +101,13 @@ extension PlanStatus {
 extension PlannedEffect {
     /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
     var degrees: [String] {
-        [type.rawValue] + (isOutage == true ? ["Outage"] : []) + sharedOutages
-            + (text.contains(Self.routedWords) ? ["RouteOutage"] : [])
+        [type.rawValue] + (isOutage == true ? ["Outage"] : []) + [otherOutage?.rawValue].compactMap(\.self)
             // Anybody can add an owner to an object later, so an approval covers only the dependents that it names.
             + dependents
     }
 
-    /// The degrees for which no ready pod is left among all the workloads of a disruption budget or a Service.
-    var sharedOutages: [String] {
-        (text.contains(" " + Self.shortage(0)) ? ["BudgetOutage"] : [])
-            + (text.hasSuffix(EmptiedService.outageWords) ? ["ServiceOutage"] : [])
-    }
+    /// The degree for which no ready pod is left among all the workloads of a disruption budget or a Service.
+    var sharedOutage: String? { otherOutage == .route ? nil : otherOutage?.rawValue }
 }
 
 extension FoundEffect {
