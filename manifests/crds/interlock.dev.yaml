@@ -1633,9 +1633,10 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surge:
-                        description: Whether the cause says that extra pods can exceed a GPU limit.
-                        type: boolean
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -8688,9 +8689,10 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surge:
-                        description: Whether the cause says that extra pods can exceed a GPU limit.
-                        type: boolean
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -12028,9 +12030,10 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surge:
-                        description: Whether the cause says that extra pods can exceed a GPU limit.
-                        type: boolean
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string

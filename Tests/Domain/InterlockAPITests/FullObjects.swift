@@ -78,7 +78,7 @@ enum FullObjects {
             explanation:
               digest: \(digest)
               cause: it deletes an agent
-              surge: true
+              surgeGPUs: 2
               advice: add a line
               changes: [{name: more-h100, action: Delete agent devops-assistant, detail: ", now", loss: it is gone}]
               lease: 6h

@@ -467,6 +467,36 @@ class ChartStory(ReleaseStory):
         require("leaves Service chat without" in (text := self.helm("uninstall", "web")), text)
         require(self.ready_pods("old"), "the Service has no pod")
 
+    def late_route(self):
+        """An approved upgrade times out, and a person routes traffic to its new Service before the rollback."""
+        self.save(self.web, self.hook)
+        self.install_under_limit(1)
+        service = make("Service", "chat", self.name, spec={"selector": {"role": "api"}, "ports": [{"port": 80}]})
+        self.save(self.web, self.hook, self.workload("Deployment", "api", 1, 0), service)
+        self.world.kubelets.stalled.add((self.name, "api"))
+        self.expect("not ready", "upgrade", "web", self.chart, "--wait", "--timeout", "5s")
+        self.world.kubelets.stalled.discard((self.name, "api"))
+        until("the pod is ready", lambda: self.ready_pods("api"))
+        backend = {"service": {"name": "chat", "port": {"number": 80}}}
+        self.person.create(make("Ingress", "theirs", self.name, spec={"defaultBackend": backend}))
+        text = self.helm("rollback", "web")
+        require("interlock wait helm-rollback" in text and self.ready_pods("api"), f"helm rollback: {text}")
+        self.expect("Rollback was a success", "rollback", "web", 1)
+
+    def hook_beside_surge(self):
+        """The hook of a rollback starts beside the stuck rollout that the rollback is to end."""
+        web, hook = self.workload("Deployment", "server", 2), self.workload("Job", "warm", size=1, gpus=2)
+        hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-rollback", "helm.sh/hook-weight": "-1"}
+        self.save(web, hook, self.hook)
+        self.install_under_limit(6)
+        web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(web, hook, self.hook)
+        run("helm", "upgrade", "web", self.chart, "-n", self.name)
+        until("Interlock sees the rollout", lambda: self.status(make("GuardPolicy", self.policy))["gpusCommitted"] == 4)
+        with self.finishing("warm"):
+            self.expect("Rollback was a success", "rollback", "web", 1)
+        require("can exceed the limit of 6" in json.dumps(self.tasks()), "the approver did not read of the limit")
+
     def traded_room(self):
         servers = [self.workload("Deployment", name, 1) for name in "ab"]
         self.save(*servers, self.scaler_of("a", 2), self.scaler_of("b", 4))

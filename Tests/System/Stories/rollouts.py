@@ -327,6 +327,16 @@ class RolloutStory(Team):
         self.admit(make("AgentTask", self.refused(send, "can exceed the limit of 7"), self.name))
         patiently(send)
 
+    def larger_surge(self):
+        """An approver accepts one GPU above the limit, and somebody takes two more before the rollout is sent."""
+        item, other = self.server("chat", 3, grace=35), self.server("search", 1)
+        send = functools.partial(self.agent.patch, item, {"spec": image(2)}, media="strategic-merge-patch+json")
+        self.admit(make("AgentTask", self.refused(send, "up to 8 GPUs"), self.name))
+        self.admin.patch(other, {"spec": {"replicas": 3}})
+        until("the room is taken", lambda: self.status(make("GuardPolicy", self.policy))["gpusCommitted"] == 7)
+        self.admit(make("AgentTask", self.refused(send, "up to 10 GPUs"), self.name))
+        patiently(send)
+
     def partitioned_growth(self):
         """Below its partition, a StatefulSet creates pods from the earlier template."""
         item, spec = self.server("chat", 1, kind="StatefulSet", gpus=2), image(1)

@@ -425,6 +425,23 @@ class ServiceStory(RepairStory):
         require(self.status(task)["phase"] == "AwaitingApproval", self.status(task)["message"])
         self.note = "the task has asked again"
 
+    def later_neighbors(self):
+        """An approver accepts the outage of one Service or route. Another one that comes later needs a new approval."""
+        item, service = self.server("web", 1, gpus=0), self.person.create(self.serve(role="web"))
+        self.person.create(self.route("staging"))
+        other = self.serve(role="web") | {"metadata": {"name": "checkout", "namespace": self.name}}
+        for send, neighbor, words in [
+            (lambda: self.agent.patch(item, {"spec": {"replicas": 0}}), other, "Service checkout"),
+            (lambda: self.agent.delete(service), self.route("production"), "Ingress production"),
+        ]:
+            self.admit(make("AgentTask", self.refused(send, "requires approval"), self.name))
+            self.pass_second()
+            self.person.create(neighbor)
+            task = self.refused(send, words)
+        self.admit(make("AgentTask", task, self.name))
+        patiently(send)
+        self.note = "each later neighbor has needed an approval"
+
     def switched_plan(self):
         """After a plan has changed a selector, only the deletion of the new side empties the Service."""
         sides = {name: self.server(name, 1, gpus=0) for name in ("blue", "green")}

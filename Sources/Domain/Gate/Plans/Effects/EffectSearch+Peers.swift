@@ -11,7 +11,7 @@ extension EffectSearch {
             for object in answer(to: .all(kind)) ?? [] where object[path: "metadata", "deletionTimestamp"] == nil {
                 var route = ServiceRoute(object, of: kind)
                 guard !route.ports(of: service).isEmpty, !change.isRolledBack(with: object) else { continue }
-                route.changedAt = FieldWriter.all(of: object).filter { $0.owns(["spec"]) }.compactMap(\.time).max()
+                route.changedAt = object.specChangedAt
                 routes.append(route)
             }
         }

@@ -9,10 +9,29 @@ extension GateInput {
 
     /// The first GPU limit that the extra pods of rollouts exceed, including the unfinished ones of other workloads. They are
     /// usually gone within minutes, so that requires approval and is no denial.
-    ///
-    /// - Parameter extraGPUs: of each changed workload.
-    func surge(beyondLimitsOf policies: [CompiledPolicy], extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs) -> Finding?
-    {
+    func surge(beyondLimitsOf policies: [CompiledPolicy]) -> Finding? {
+        [surgeOfAllChanges(beyondLimitsOf: policies), surgeOfFirstHooks(beyondLimitsOf: policies)].compactMap(\.self)
+            .max { $0.surgeGPUs < $1.surgeGPUs }
+    }
+
+    /// Helm runs these hooks before it changes the workloads, so they start beside a stuck rollout that the command would end.
+    private func surgeOfFirstHooks(beyondLimitsOf policies: [CompiledPolicy]) -> Finding? {
+        let (hooks, others): ([WorkloadChange], [WorkloadChange]) = (
+            workloads.changed.filter(\.change.createsFirstHook), workloads.changed.filter { !$0.change.createsHook }
+        )
+        guard request.grant == nil, hooks.contains(where: \.addsGPUs), !others.isEmpty else { return nil }
+        var first: ChangeRequest = asked
+        first.changes = asked.changes.filter(\.createsFirstHook)
+        return GateInput(first, in: context).surgeOfAllChanges(beyondLimitsOf: policies, isTemporary: true)
+    }
+
+    /// - Parameters:
+    ///   - isTemporary: whether the total itself only lasts until later writes lower it.
+    ///   - extraGPUs: of each changed workload.
+    func surgeOfAllChanges(
+        beyondLimitsOf policies: [CompiledPolicy], isTemporary: Bool = false,
+        extraGPUs: (WorkloadChange) -> Int = \.surgeGPUs
+    ) -> Finding? {
         let surging: [WorkloadChange] = (workloads.changed + workloads.reloaded).filter {
             extraGPUs($0) > 0 || $0.advancesSchedule || ($0.unusedRangeGPUs != nil && $0.most.after.gpusOutside > 0)
                 || $0.most.after.gpusOutside > $0.most.before.gpusOutside
@@ -39,7 +58,9 @@ extension GateInput {
                 let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
                 // No limit denies replicas within an autoscaler's range, although a person may have given its room to others.
                 let unused: [Int] = own.compactMap(\.unusedRangeGPUs)
-                guard extra > 0 || !unused.isEmpty || own.contains(where: \.advancesSchedule) else { continue }
+                guard isTemporary || extra > 0 || !unused.isEmpty || own.contains(where: \.advancesSchedule) else {
+                    continue
+                }
                 let peak: Int128 =
                     PolicyTotal(of: policy, .count(.gpus), for: scope, input: self).after
                     + Int128(extra > 0 ? uncounted : -unused.reduce(0, +))
@@ -144,5 +165,19 @@ extension GateInput {
             rollouts[WorkloadID(change.kind, change.target)] = nil
         }
         return rollouts
+    }
+}
+
+extension Finding {
+    /// The GPUs by which extra pods can exceed a limit; zero for any other finding.
+    var surgeGPUs: Int {
+        guard case .surgeExceedsGPUs(let found, let limit, _) = self else { return 0 }
+        return found - limit
+    }
+}
+
+extension TargetChange {
+    fileprivate var createsFirstHook: Bool {
+        createsHook && !isOnlyInRollback && state.annotations[WrittenContent.hookAnnotation]?.contains("pre-") == true
     }
 }

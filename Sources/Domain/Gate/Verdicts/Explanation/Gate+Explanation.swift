@@ -29,11 +29,11 @@ extension Gate {
             input.impactCause
             + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")
         // An approval for any other reason also lets the rollout exceed the limit, so the approver must read that.
-        if assessment.verdict.decision == .requireApproval, let surge = input.lackOfRoom,
-            !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) })
-        {
-            explanation.cause += "; \(surge)"
-            explanation.hasSurge = input.surge(beyondLimitsOf: enforced) == nil ? nil : true
+        if assessment.verdict.decision == .requireApproval, let surge = input.lackOfRoom {
+            explanation.surgeGPUs = input.surge(beyondLimitsOf: enforced)?.surgeGPUs
+            if !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) }) {
+                explanation.cause += "; \(surge)"
+            }
         }
         if assessment.verdict.decision == .requireApproval {
             for reason in input.lackOfRoomForRollback { explanation.cause += "; \(reason)" }

@@ -25,7 +25,7 @@ extension ChangeRequest {
                 change.state.neighbors.answers[query] = .found(
                     stored.filter { !names.contains(EffectSearch.name(of: $0)) })
             }
-            let planned: [PlannedChange] = plan.changes.filter { $0.kind == change.kind && $0.target == change.target }
+            let planned: [PlannedChange] = plan.changes(to: change)
             if planned.contains(where: change.deletesAddedKeys) {
                 return "its rollback deletes keys that somebody has added"
             }

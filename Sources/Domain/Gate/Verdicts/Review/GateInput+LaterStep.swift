@@ -37,6 +37,8 @@ extension GateInput {
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
             let own = OwnChanges(decoded: decoded, request: request, context: context)
+            let later: [PlannedEffect] = context.policies.losses(
+                of: decoded.change, toNeighborsSince: start, besides: plan)
             let found: FoundEffect? = EffectSearch(own).found.first { found in
                 let effect: PlannedEffect = found.effect
                 if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan),
@@ -50,7 +52,7 @@ extension GateInput {
                     return false
                 }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
-                    && !found.isCovered(by: shown, or: accepted)
+                    && (later.contains(effect) || !found.isCovered(by: shown, or: accepted))
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }
@@ -106,17 +108,17 @@ extension GateInput {
     }
 
     /// The same for an approved change, if others have taken the room since its approvers saw it.
-    package func unseenSurge(beyond plan: PlanStatus, _ admitted: VerdictStatus?) -> String? {
-        guard !plan.showsSurge(admitted), !request.isApprovedRollback, !context.policies.audits(request) else {
-            return nil
-        }
-        return surge(beyondLimitsOf: enforcedPolicies).map { BuiltInRules.approval(because: $0).0.message }
+    package func unseenSurge(beyond plan: PlanStatus) -> String? {
+        guard !request.isApprovedRollback, !context.policies.audits(request),
+            let surge = surge(beyondLimitsOf: enforcedPolicies), surge.surgeGPUs > plan.explanation?.surgeGPUs ?? 0
+        else { return nil }
+        return BuiltInRules.approval(because: surge).0.message
     }
 
     /// The same for a step of a task, whether or not that was approved.
     package func lackOfRoom(for task: AgentTaskStatus) -> String? {
         guard task.verdict?.decision == .requireApproval, let plan = task.plan else { return lackOfRoom }
-        return unseenSurge(beyond: plan, task.verdict)
+        return unseenSurge(beyond: plan)
     }
 
     package var runsCronJob: Bool { request.changes.contains { !$0.cronJobsOfRun.isEmpty } }
@@ -127,7 +129,7 @@ extension GateInput {
         else { return [] }
         func excess(with gpus: (WorkloadChange) -> Int) -> String? {
             guard workloads.changed.contains(where: { gpus($0) > $0.surgeGPUs }),
-                case .surgeExceedsGPUs(let found, let limit, let policy)? = surge(
+                case .surgeExceedsGPUs(let found, let limit, let policy)? = surgeOfAllChanges(
                     beyondLimitsOf: enforcedPolicies, extraGPUs: { max($0.surgeGPUs, gpus($0)) })
             else { return nil }
             return "up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
@@ -153,14 +155,9 @@ extension OwnChanges {
 }
 
 extension PlanStatus {
-    /// Whether it says that the extra pods of rollouts can exceed a GPU limit.
-    package func showsSurge(_ verdict: VerdictStatus?) -> Bool {
-        verdict?.rules.contains { $0.code == Finding.surgeCode } == true || explanation?.hasSurge == true
-    }
-
     /// Without what autoscalers do to it.
     fileprivate func writes(to workload: TargetChange) -> [PlannedChange] {
-        changes.filter { $0.kind == workload.kind && $0.target == workload.target && !$0.name.contains("/") }
+        changes(to: workload).filter { !$0.name.contains("/") }
     }
 
     fileprivate func creates(_ workload: TargetChange) -> Bool {

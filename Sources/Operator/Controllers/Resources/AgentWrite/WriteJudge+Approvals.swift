@@ -104,7 +104,7 @@ extension WriteJudge {
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
         let harm: String? = input.harm(beyond: plan, admittedAt: task.status.admission?.at)
-        guard let loss = harm ?? input.unseenSurge(beyond: plan, task.status.verdict) else { return nil }
+        guard let loss = harm ?? input.unseenSurge(beyond: plan) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status
@@ -138,7 +138,7 @@ extension WriteJudge {
         var request: ChangeRequest = pipeline.admission.request(of: task, for: changes)
         // Use the user and groups of this request, which may have changed since the plan.
         (request.requester, request.requesterGroups) = (write.review.user, write.review.groups)
-        request.hasAcceptedSurge = task.status.plan?.showsSurge(task.status.verdict) == true
+        request.hasAcceptedSurge = task.status.plan?.explanation?.surgeGPUs != nil
         return request
     }
 
@@ -161,7 +161,7 @@ extension WriteJudge {
         let present: GateInput = try snapshot.evaluate(step: request, of: plan)
         if let loss = present.loss(beyond: plan, admittedAt: status.admission?.at) { return loss }
         // A command that has begun is better finished.
-        if !status.hasBegunWrites, let surge = present.unseenSurge(beyond: plan, status.verdict) { return surge }
+        if !status.hasBegunWrites, let surge = present.unseenSurge(beyond: plan) { return surge }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 

@@ -32,6 +32,11 @@ struct HelmFollowUp {
             let step = task.status.steps.first(where: { $0.name == requested.name }),
             let start = step.startedAt ?? task.status.admission?.at, now - start < WriteMachine.timeout.duration
         else { return false }
+        if hasFailed, let plan = task.status.plan,
+            !policies.losses(of: change, toNeighborsSince: task.status.admission?.at, besides: plan).isEmpty
+        {
+            return false
+        }
         if undoesScaler, change.isOnlyScale { return true }
         let (isRestored, shown): (Bool, PlannedChange?) = restoration(in: task)
         let shownSize: JSONValue? = shown?.differences.first { $0.path == "/spec/replicas" }?.from
