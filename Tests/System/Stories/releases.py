@@ -474,7 +474,7 @@ class ChartStory(ReleaseStory):
         service = make("Service", "chat", self.name, spec={"selector": {"role": "api"}, "ports": [{"port": 80}]})
         self.save(self.web, self.hook, self.workload("Deployment", "api", 1, 0), service)
         self.world.kubelets.stalled.add((self.name, "api"))
-        self.expect("not ready", "upgrade", "web", self.chart, "--wait", "--timeout", "5s")
+        self.expect("not ready", "upgrade", "web", self.chart, "--wait", "--timeout", "20s")
         self.world.kubelets.stalled.discard((self.name, "api"))
         until("the pod is ready", lambda: self.ready_pods("api"))
         backend = {"service": {"name": "chat", "port": {"number": 80}}}
@@ -492,7 +492,7 @@ class ChartStory(ReleaseStory):
         web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
         self.save(web, hook, self.hook)
         run("helm", "upgrade", "web", self.chart, "-n", self.name)
-        until("Interlock sees the rollout", lambda: self.status(make("GuardPolicy", self.policy))["gpusCommitted"] == 4)
+        self.await_gpus(4)
         with self.finishing("warm"):
             self.expect("Rollback was a success", "rollback", "web", 1)
         require("can exceed the limit of 6" in json.dumps(self.tasks()), "the approver did not read of the limit")

@@ -331,9 +331,10 @@ class RolloutStory(Team):
         """An approver accepts one GPU above the limit, and somebody takes two more before the rollout is sent."""
         item, other = self.server("chat", 3, grace=35), self.server("search", 1)
         send = functools.partial(self.agent.patch, item, {"spec": image(2)}, media="strategic-merge-patch+json")
+        self.await_gpus(5)
         self.admit(make("AgentTask", self.refused(send, "up to 8 GPUs"), self.name))
         self.admin.patch(other, {"spec": {"replicas": 3}})
-        until("the room is taken", lambda: self.status(make("GuardPolicy", self.policy))["gpusCommitted"] == 7)
+        self.await_gpus(7)
         self.admit(make("AgentTask", self.refused(send, "up to 10 GPUs"), self.name))
         patiently(send)
 
@@ -492,8 +493,7 @@ class RolloutStory(Team):
         quota = self.admin.create(make("ResourceQuota", "none", self.name, spec={"hard": {"pods": "0"}}))
         until("the quota counts", lambda: self.status(quota))
         first, second = (self.admin.create(self.workload("Deployment", name, 2)) for name in ("first", "second"))
-        # No webhook sees a person's write, so Interlock learns of it only from its watch.
-        until("both count", lambda: self.status(make("GuardPolicy", self.policy)).get("gpusCommitted") == 5)
+        self.await_gpus(5)
         self.set_image(self.agent, first)
         self.waits(lambda: self.set_image(self.agent, second))
         until("the rollout has begun", lambda: self.status(first).get("unavailableReplicas") == 3)
@@ -614,7 +614,7 @@ class RolloutStory(Team):
     def parallel_deletions(self):
         """There is room for the replacement of only one pod that stops slowly."""
         self.server("chat", 5, grace=60)
-        until("all count", lambda: self.status(make("GuardPolicy", self.policy)).get("gpusCommitted") == 6)
+        self.await_gpus(6)
         pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
         refusals = self.refusals_among([functools.partial(self.agent.delete, pod) for pod in pods[:3]])
         require(len(refusals) >= 2 and all("exceed the limit of 7" in text for text in refusals), refusals)

@@ -106,6 +106,11 @@ class Team:
     def status(self, item):
         return self.admin.get(item).get("status", {})
 
+    def await_gpus(self, count):
+        """No webhook sees a person's write, so Interlock learns of it only from its watch."""
+        policy = make("GuardPolicy", self.policy)
+        until(f"{count} GPUs count", lambda: self.status(policy).get("gpusCommitted") == count)
+
     def ready_pods(self, role):
         return {
             pod["metadata"]["name"]
