@@ -56,7 +56,7 @@ extension HistoryEntry {
                 justification: answer.justification ?? "", kind: group.kindName,
                 key: ObjectKey(namespace: namespace, name: name),
                 name: NamedKind(word: group.kindName)?.argument(name) ?? name,
-                digest: answer.digest.map { "sha256:" + DigestText.digits(of: $0) } ?? digest, change: group.summary,
+                digest: answer.digest.map(Self.prefixed) ?? digest, change: group.summary,
                 requester: group.user,
                 outcome: group.hasPassed ? "Admitted" : ConditionReason.denied)
         }
@@ -103,7 +103,7 @@ extension GuardedObject {
     private func entry(for answer: GivenApproval) -> HistoryEntry {
         var entry = entry(
             .init(answer.answer), by: answer.by, at: answer.at, of: digest(decidedBy: answer), didAdmit: isUsed(answer))
-        entry.digest = "sha256:" + DigestText.digits(of: answer.digest)
+        entry.digest = HistoryEntry.prefixed(answer.digest)
         (entry.person, entry.method, entry.justification) = (answer.person, answer.method, answer.justification)
         return entry
     }
@@ -135,8 +135,13 @@ extension GuardedObject {
         let admittedRequester = didAdmit && isDecided(admittedBy?.digest) ? admittedBy?.requester : nil
         return HistoryEntry(
             action: action, at: at, by: by, justification: "", kind: kind.kind, key: metadata.key, name: shortName,
-            digest: "sha256:" + DigestText.digits(of: digest), change: isLatest ? summary?.briefText : nil,
+            digest: HistoryEntry.prefixed(digest), change: isLatest ? summary?.briefText : nil,
             requester: task != nil || isCurrent ? requester : admittedRequester,
             outcome: isCurrent ? state : didAdmit ? "Admitted" : "Superseded", grant: didAdmit ? grant : nil)
     }
+}
+
+extension HistoryEntry {
+    /// An answer stores its digest without the prefix.
+    fileprivate static func prefixed(_ digest: String) -> String { DigestText.prefix + DigestText.digits(of: digest) }
 }
