@@ -372,6 +372,14 @@ struct WriteWatchTests {
         #expect(shop.results["w1"]?.result == .regressed)
     }
 
+    @Test("the deletion of a Service has an unknown outcome, also if no known workload is behind it")
+    func deletedService() {
+        var shop = Shop()
+        shop.delete(WriteWorld.object("Service", ["spec": ["type": "ExternalName", "externalName": "example.com"]]))
+        shop.pass(10)
+        #expect(shop.results["w1"]?.result == .unknown)
+    }
+
     @Test("an open circuit breaker asks for approval until its cooldown ends, except for the agent's reverts")
     func breaker() throws {
         var world = try WriteWorld("{allow: [{actions: [SetImage]}], autonomy: {circuitBreaker: {regressions: 2}}}")

@@ -178,6 +178,7 @@ package struct WriteWatch: Sendable {
                 .map { $0.baseline(before: write.at, refining: nil) }
         }
         guard !observation.workloads.isEmpty else {
+            if write.deletesService { return conclude(write, .unknown, "Interlock cannot see whether clients used it") }
             return conclude(write, .noRegression, "no Deployment, StatefulSet or DaemonSet uses it")
         }
         observation.isMeasured = true
@@ -215,7 +216,7 @@ package struct WriteWatch: Sendable {
         {
             return conclude(write, .superseded, "its image was replaced since")
         }
-        if write.kind == .service, write.verb == .delete {
+        if write.deletesService {
             return conclude(write, .unknown, "Interlock cannot see whether clients still reach the pods")
         }
         let baselines: [ObservedWorkload] = write.observation?.workloads ?? []
@@ -280,6 +281,8 @@ extension RecordedWrite {
     func baseline(of workload: String) -> ObservedWorkload? { observation?.workloads.first { $0.title == workload } }
 
     func observes(_ workload: String) -> Bool { baseline(of: workload) != nil }
+
+    fileprivate var deletesService: Bool { kind == .service && verb == .delete }
 
     fileprivate func isUnread(by workload: String) -> Bool {
         kind == .configMap && baseline(of: workload).map { $0.readAt == nil } == true
