@@ -932,6 +932,16 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
+                      missingPods:
+                        description: Most ready pods that each disruption budget lacks.
+                        type: object
+                        additionalProperties:
+                          type: integer
+                          format: int64
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       drains:
                         description: Busy nodes that the changes drain.
                         type: array
@@ -1409,6 +1419,16 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
+                              affected:
+                                description: Other objects that it harms.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              missingPods:
+                                description: Ready pods that the affected disruption budget lacks.
+                                type: integer
+                                format: int64
                             required:
                             - type
                             - text
@@ -1555,6 +1575,16 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
+                            missingPods:
+                              description: Most ready pods that each disruption budget lacks.
+                              type: object
+                              additionalProperties:
+                                type: integer
+                                format: int64
+                            surgeGPUs:
+                              description: GPUs by which extra pods can exceed a limit.
+                              type: integer
+                              format: int64
                             drains:
                               description: Busy nodes that the changes drain.
                               type: array
@@ -1633,10 +1663,6 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surgeGPUs:
-                        description: GPUs by which extra pods can exceed a limit.
-                        type: integer
-                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -2092,6 +2118,16 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
+                        missingPods:
+                          description: Most ready pods that each disruption budget lacks.
+                          type: object
+                          additionalProperties:
+                            type: integer
+                            format: int64
+                        surgeGPUs:
+                          description: GPUs by which extra pods can exceed a limit.
+                          type: integer
+                          format: int64
                         drains:
                           description: Busy nodes that the changes drain.
                           type: array
@@ -7988,6 +8024,16 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
+                      missingPods:
+                        description: Most ready pods that each disruption budget lacks.
+                        type: object
+                        additionalProperties:
+                          type: integer
+                          format: int64
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       drains:
                         description: Busy nodes that the changes drain.
                         type: array
@@ -8465,6 +8511,16 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
+                              affected:
+                                description: Other objects that it harms.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              missingPods:
+                                description: Ready pods that the affected disruption budget lacks.
+                                type: integer
+                                format: int64
                             required:
                             - type
                             - text
@@ -8611,6 +8667,16 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
+                            missingPods:
+                              description: Most ready pods that each disruption budget lacks.
+                              type: object
+                              additionalProperties:
+                                type: integer
+                                format: int64
+                            surgeGPUs:
+                              description: GPUs by which extra pods can exceed a limit.
+                              type: integer
+                              format: int64
                             drains:
                               description: Busy nodes that the changes drain.
                               type: array
@@ -8689,10 +8755,6 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surgeGPUs:
-                        description: GPUs by which extra pods can exceed a limit.
-                        type: integer
-                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -9148,6 +9210,16 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
+                        missingPods:
+                          description: Most ready pods that each disruption budget lacks.
+                          type: object
+                          additionalProperties:
+                            type: integer
+                            format: int64
+                        surgeGPUs:
+                          description: GPUs by which extra pods can exceed a limit.
+                          type: integer
+                          format: int64
                         drains:
                           description: Busy nodes that the changes drain.
                           type: array
@@ -11329,6 +11401,16 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
+                      missingPods:
+                        description: Most ready pods that each disruption budget lacks.
+                        type: object
+                        additionalProperties:
+                          type: integer
+                          format: int64
+                      surgeGPUs:
+                        description: GPUs by which extra pods can exceed a limit.
+                        type: integer
+                        format: int64
                       drains:
                         description: Busy nodes that the changes drain.
                         type: array
@@ -11806,6 +11888,16 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
+                              affected:
+                                description: Other objects that it harms.
+                                type: array
+                                items:
+                                  type: string
+                                x-kubernetes-list-type: atomic
+                              missingPods:
+                                description: Ready pods that the affected disruption budget lacks.
+                                type: integer
+                                format: int64
                             required:
                             - type
                             - text
@@ -11952,6 +12044,16 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
+                            missingPods:
+                              description: Most ready pods that each disruption budget lacks.
+                              type: object
+                              additionalProperties:
+                                type: integer
+                                format: int64
+                            surgeGPUs:
+                              description: GPUs by which extra pods can exceed a limit.
+                              type: integer
+                              format: int64
                             drains:
                               description: Busy nodes that the changes drain.
                               type: array
@@ -12030,10 +12132,6 @@ spec:
                       cause:
                         description: Why the plan has its impact.
                         type: string
-                      surgeGPUs:
-                        description: GPUs by which extra pods can exceed a limit.
-                        type: integer
-                        format: int64
                       advice:
                         description: How an administrator can let such a change pass without the baseline approval.
                         type: string
@@ -12489,6 +12587,16 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
+                        missingPods:
+                          description: Most ready pods that each disruption budget lacks.
+                          type: object
+                          additionalProperties:
+                            type: integer
+                            format: int64
+                        surgeGPUs:
+                          description: GPUs by which extra pods can exceed a limit.
+                          type: integer
+                          format: int64
                         drains:
                           description: Busy nodes that the changes drain.
                           type: array
@@ -15494,6 +15602,16 @@ spec:
                                   items:
                                     type: string
                                   x-kubernetes-list-type: atomic
+                                affected:
+                                  description: Other objects that it harms.
+                                  type: array
+                                  items:
+                                    type: string
+                                  x-kubernetes-list-type: atomic
+                                missingPods:
+                                  description: Ready pods that the affected disruption budget lacks.
+                                  type: integer
+                                  format: int64
                               required:
                               - type
                               - text

@@ -71,7 +71,8 @@ METHODS = {
         new-hook failed-new-hook uninstall-hook adopted-volumes spread-pods unplanned-rollback immutable-field
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
-        scaled-sibling late-service generated-release late-route hook-beside-surge
+        scaled-sibling late-service generated-release late-route hook-beside-surge late-budget late-reader
+        recreated-repair
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """
@@ -119,14 +120,15 @@ METHODS = {
         returned-pods slow-return named-surge loosened-reload parallel-deletions widened-reload
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
-        shrunk-task taken-room defaulted-sidecar larger-surge
+        shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
         repointed-service exposed-creation exposed-task late-switch restored-selector unmanaged-service second-deletion
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
-        gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors
+        gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
+        later-reader
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

@@ -468,20 +468,43 @@ class ChartStory(ReleaseStory):
         require(self.ready_pods("old"), "the Service has no pod")
 
     def late_route(self):
-        """An approved upgrade times out, and a person routes traffic to its new Service before the rollback."""
+        backend = {"service": {"name": "chat", "port": {"number": 80}}}
+        self.expect_late_neighbor(make("Ingress", "theirs", self.name, spec={"defaultBackend": backend}))
+
+    def late_budget(self):
+        spec = {"minAvailable": 1, "selector": {"matchLabels": {"role": "api"}}}
+        self.expect_late_neighbor(make("PodDisruptionBudget", "theirs", self.name, spec=spec))
+
+    def late_reader(self):
+        self.expect_late_neighbor(self.reader_of("new"), make("ConfigMap", "settings", self.name, data={"new": "1"}))
+
+    def expect_late_neighbor(self, neighbor, *added):
+        """An approved upgrade times out, and a person comes to depend on its new objects before the rollback."""
         self.save(self.web, self.hook)
         self.install_under_limit(1)
         service = make("Service", "chat", self.name, spec={"selector": {"role": "api"}, "ports": [{"port": 80}]})
-        self.save(self.web, self.hook, self.workload("Deployment", "api", 1, 0), service)
+        self.save(self.web, self.hook, self.workload("Deployment", "api", 1, 0), service, *added)
         self.world.kubelets.stalled.add((self.name, "api"))
         self.expect("not ready", "upgrade", "web", self.chart, "--wait", "--timeout", "20s")
         self.world.kubelets.stalled.discard((self.name, "api"))
         until("the pod is ready", lambda: self.ready_pods("api"))
-        backend = {"service": {"name": "chat", "port": {"number": 80}}}
-        self.person.create(make("Ingress", "theirs", self.name, spec={"defaultBackend": backend}))
+        self.person.create(neighbor)
         text = self.helm("rollback", "web")
         require("interlock wait helm-rollback" in text and self.ready_pods("api"), f"helm rollback: {text}")
         self.expect("Rollback was a success", "rollback", "web", 1)
+
+    def recreated_repair(self):
+        """A repair stops no ready pod, but its rollback can, so the approver must read that."""
+        pod = self.web["spec"]["template"]["spec"]["containers"][0]
+        self.web["spec"]["strategy"], pod["image"] = {"type": "Recreate"}, "example.com/model:1-bad"
+        other = self.workload("Deployment", "api", 1, 0)
+        self.save(self.web, other, self.hook)
+        run("helm", "install", "web", self.chart, "-n", self.name)
+        pod["image"] = other["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
+        self.save(self.web, other, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        text = json.dumps(self.tasks())
+        require("its rollback stops all pods of Deployment work, even" in text, f"the approver has read: {text}")
 
     def hook_beside_surge(self):
         """The hook of a rollback starts beside the stuck rollout that the rollback is to end."""

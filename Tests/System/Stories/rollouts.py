@@ -338,6 +338,73 @@ class RolloutStory(Team):
         self.admit(make("AgentTask", self.refused(send, "up to 10 GPUs"), self.name))
         patiently(send)
 
+    def approve_late(self, send, meanwhile, words):
+        """The approver answers a plan that the cluster has outdated, so the write needs another approval."""
+        task = make("AgentTask", self.refused(send, "interlock wait"), self.name)
+        read = until("it has a plan", lambda: self.status(task).get("plan"))["digest"]
+        meanwhile()
+
+        def is_planned_again():
+            self.interlock("approve", task["metadata"]["name"], "-m", "go", "--yes", "--digest", read, check=False)
+            status = self.status(task)
+            require("admission" not in status, f"it was admitted without {words}")
+            return words in json.dumps(status) and status["plan"]
+
+        reason = until("it is planned again", is_planned_again, every=1)["previous"][0]["reason"]
+        require("does not list" not in reason, reason)
+        self.refused(send, words)
+        self.admit(task)
+        patiently(send)
+        self.note = "only the later plan was admitted"
+
+    def unread_surge(self):
+        item, other = self.server("chat", 3, grace=35), self.server("search", 1)
+        send = functools.partial(self.agent.patch, item, {"spec": image(2)}, media="strategic-merge-patch+json")
+        self.await_gpus(5)
+
+        def grow():
+            self.admin.patch(other, {"spec": {"replicas": 3}})
+            self.await_gpus(7)
+
+        self.approve_late(send, grow, "up to 10 GPUs")
+
+    def breach_budget(self):
+        """Returns a write that leaves a shared budget one pod short, and a person's step that takes another one."""
+        first, second = (self.server(name, 3, gpus=0) for name in ("first", "second"))
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["first", "second"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 6, "selector": selector}))
+
+        def shrink():
+            self.admin.patch(second, {"spec": {"replicas": 2}})
+            until("its pod is gone", lambda: len(self.ready_pods("second")) == 2)
+
+        return functools.partial(self.agent.patch, first, {"spec": {"replicas": 2}}), shrink
+
+    def unread_breach(self):
+        self.approve_late(*self.breach_budget(), "leaves 4 ready pods")
+
+    def deeper_breach(self):
+        send, shrink = self.breach_budget()
+        self.admit(make("AgentTask", self.refused(send, "leaves 5 ready pods"), self.name))
+        shrink()
+        self.admit(make("AgentTask", self.refused(send, "leaves 4 ready pods"), self.name))
+        patiently(send)
+        self.note = "the deeper breach has needed an approval"
+
+    def outdated_job(self):
+        """The room that an outdated approval has reserved must not get the same Job denied."""
+        job = self.workload("Job", "train", size=4)
+        job["spec"]["template"]["spec"]["hostname"] = "trainer"
+        job["metadata"]["generateName"] = job["metadata"].pop("name")
+        send = functools.partial(self.agent.create, job)
+        self.admit(make("AgentTask", self.refused(send, "interlock wait"), self.name))
+        rules = [{"name": "jobs", "when": "true", "from": {"users": ["alice"]}}]
+        spec = {"match": {"namespaces": [self.name]}, "approvals": rules}
+        policy = self.create(make("GuardPolicy", f"{self.name}-rules", spec=spec))
+        until("the rule is in force", lambda: self.status(policy).get("observedGeneration"))
+        self.admit(make("AgentTask", self.refused(send, "interlock wait"), self.name))
+        patiently(send)
+
     def partitioned_growth(self):
         """Below its partition, a StatefulSet creates pods from the earlier template."""
         item, spec = self.server("chat", 1, kind="StatefulSet", gpus=2), image(1)

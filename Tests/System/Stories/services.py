@@ -442,6 +442,24 @@ class ServiceStory(RepairStory):
         patiently(send)
         self.note = "each later neighbor has needed an approval"
 
+    def unread_route(self):
+        """A route appears after the approver has read the plan, and before they answer."""
+        self.server("web", 1, gpus=0)
+        service = self.person.create(self.serve(role="web"))
+        self.person.create(self.route("staging"))
+        send = functools.partial(self.agent.delete, service)
+        self.approve_late(send, lambda: self.person.create(self.route("production")), "Ingress production")
+
+    def later_reader(self):
+        """An approver accepts the loss of a key that nothing uses, and then a person's workload begins to need it."""
+        settings = self.person.create(make("ConfigMap", "settings", self.name, data={"old": "1", "other": "1"}))
+        send = functools.partial(self.agent.patch, settings, {"data": {"old": None}})
+        self.admit(make("AgentTask", self.refused(send, "removes the key old"), self.name))
+        self.person.create(self.reader_of("old"))
+        self.admit(make("AgentTask", self.refused(send, "in use by Deployment reader"), self.name))
+        patiently(send)
+        self.note = "the approver has read of the workload"
+
     def switched_plan(self):
         """After a plan has changed a selector, only the deletion of the new side empties the Service."""
         sides = {name: self.server(name, 1, gpus=0) for name in ("blue", "green")}

@@ -139,6 +139,13 @@ class Team:
         spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": most}
         return make("HorizontalPodAutoscaler", name, self.name, spec=spec)
 
+    def reader_of(self, key):
+        """A workload that cannot start without a key of the ConfigMap `settings`."""
+        item = self.workload("Deployment", "reader", 1, 0)
+        source = {"configMapKeyRef": {"name": "settings", "key": key}}
+        item["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "VALUE", "valueFrom": source}]
+        return item
+
     def write(self, send):
         """A write of the agent, which is approved if it has to be."""
         try:

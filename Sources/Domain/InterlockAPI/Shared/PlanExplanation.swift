@@ -5,8 +5,6 @@ public struct PlanExplanation: SchemaObject {
     /// A release without explanations leaves an earlier one in the status when it writes another plan.
     public var digest: String = ""
     public var cause: String = ""
-    /// An approval covers extra pods above a GPU limit only as far as the approver could read that.
-    package var surgeGPUs: Int?
     package var advice: String?
     public var changes: [ExplainedChange] = []
     public var lease: DurationString?
@@ -24,7 +22,6 @@ public struct PlanExplanation: SchemaObject {
     public static let fields: [Field<Self>] = [
         .required("digest", \.digest, "Digest of the plan that is explained."),
         .required("cause", \.cause, "Why the plan has its impact."),
-        .optional("surgeGPUs", \.surgeGPUs, "GPUs by which extra pods can exceed a limit."),
         .optional("advice", \.advice, "How an administrator can let such a change pass without the baseline approval."),
         .collection("changes", \.changes, "What each change does, in order.", .atomicItems),
         .optional("lease", \.lease, "How long the changes last. Omitted if the task has no lease."),

@@ -32,6 +32,8 @@ package struct PlanTerms: SchemaObject {
     package var isUnlimited: Bool?
     package var isCostUnknown: Bool?
     package var losses: [String] = []
+    package var missingPods: [String: Int] = [:]
+    package var surgeGPUs: Int?
     package var drains: [Drain] = []
 
     package init() {}
@@ -51,6 +53,8 @@ package struct PlanTerms: SchemaObject {
         .optional("costUnknown", \.isCostUnknown, "True if the cost is unknown."),
         .collection(
             "losses", \.losses, "Changes that lose data or work, each with the type of its effect.", .atomicItems),
+        .collection("missingPods", \.missingPods, "Most ready pods that each disruption budget lacks."),
+        .optional("surgeGPUs", \.surgeGPUs, "GPUs by which extra pods can exceed a limit."),
         .collection("drains", \.drains, "Busy nodes that the changes drain.", .atomicItems),
     ]
 }

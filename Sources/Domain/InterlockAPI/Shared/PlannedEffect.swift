@@ -21,6 +21,8 @@ package struct PlannedEffect: SchemaObject {
     package var isOutage: Bool?
     package var otherOutage: OtherOutage?
     package var dependents: [String] = []
+    package var affected: [String] = []
+    package var missingPods: Int?
 
     package init() {}
 
@@ -32,5 +34,7 @@ package struct PlannedEffect: SchemaObject {
         .optional("outage", \.isOutage, "Whether the target keeps no ready pod."),
         .optional("otherOutage", \.otherOutage, "Whether a disruption budget, Service or route keeps no ready pod."),
         .collection("dependents", \.dependents, "Objects that are deleted with the target.", .atomicItems),
+        .collection("affected", \.affected, "Other objects that it harms.", .atomicItems),
+        .optional("missingPods", \.missingPods, "Ready pods that the affected disruption budget lacks."),
     ]
 }

@@ -58,6 +58,14 @@ extension TargetChange {
 }
 
 extension ChangeRequest {
+    /// Whether a change creates a hook that this Helm command runs before its other writes. The objective names the command.
+    func runsFirst(_ change: TargetChange) -> Bool {
+        guard change.createsHook, !change.isOnlyInRollback,
+            let command = task?[path: "spec", "objective"]?.stringValue?.split(separator: " ").dropFirst().first
+        else { return false }
+        return change.state.annotations[WrittenContent.hookAnnotation]?.contains("pre-\(command)") == true
+    }
+
     /// Whether a change counts toward limits only when it is written. A rollback runs after all other writes, or never. The last hooks
     /// of an uninstall run when its deletions have made room, and must not take that of its first hooks, which are judged separately.
     func defers(_ change: TargetChange) -> Bool {

@@ -44,7 +44,10 @@ struct EmptiedService: Sendable, Hashable {
     }
 
     var effect: PlannedEffect {
-        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod")
+        let titles: [String] = routes.map(\.title)
+        let rest: String = titles.isEmpty ? "" : ", and with it \(EffectSearch.list(titles))"
+        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod\(rest)")
+        effect.affected = PlannedEffect.entries(for: ["Service \(name)"] + titles)
         effect.otherOutage = .service
         return effect
     }

@@ -57,8 +57,16 @@ extension EffectSearch {
             let isOwnWork: Bool =
                 !workloads.contains { keepsNeed($0.object) }
                 && pods.allSatisfy { !change.removesContent(neededBy: $0.spec) || isLeaving($0) }
+            // The runs of a schedule come and go, so their CronJob stands for them.
+            let schedules: [WorkloadID] = workloads.filter { $0.kind == .cronJob }.map {
+                WorkloadID($0.kind, Self.name(of: $0.object))
+            }
+            let lasting: [String] = users.filter { user in
+                !(user.hasPrefix("Job ") && schedules.contains { $0.includes(named: String(user.dropFirst(4))) })
+            }
             add(
                 .dataLost, "\(loss), in use by \(Self.list(users))", isOwnWork: isOwnWork, users: users,
+                affected: lasting,
                 readers: workloads.map { RelatedObject($0.object, of: $0.kind) })
         } else if !isDeletion {
             // Programs also read ConfigMaps through the API, which no pod shows.

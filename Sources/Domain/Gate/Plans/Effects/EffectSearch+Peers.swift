@@ -27,11 +27,11 @@ extension EffectSearch {
         let selector: [String: String] = change.before?["selector"].texts ?? [:]
         guard !isDeletion, !removed.isEmpty, selector.isEmpty || pods(labelled: selector).contains(where: \.isServing)
         else { return }
-        let users: [ServiceRoute] = routes(to: change.target).filter {
+        let users: [String] = routes(to: change.target).filter {
             !removed.isDisjoint(with: $0.ports(of: change.target))
-        }
+        }.map(\.title)
         guard !users.isEmpty else { return }
-        add(.workLost, "removes a port that \(Self.list(users.map(\.title))) uses", reachesOthers: true)
+        add(.workLost, "removes a port that \(Self.list(users)) uses", reachesOthers: true, affected: users)
     }
 
     /// Whether the target is a grant's to change, but somebody has pointed a route at it, which no grant covers.

@@ -31,19 +31,20 @@ extension EffectSearch {
         if !lost.isEmpty {
             let isOutage: Bool =
                 lost.count == serving.count && !next.isEmpty && !pods(labelled: next).contains(where: \.isServing)
-            let routes: [ServiceRoute] = isDeletion ? routes(to: change.target) : []
-            let names: String = Self.list(routes.map(\.title))
-            let isBackend: Bool = !isOutage && !names.isEmpty
+            let routes: [ServiceRoute] = isDeletion || isOutage ? routes(to: change.target) : []
+            let titles: [String] = routes.map(\.title)
             let rest: String =
-                isOutage ? ", and selects none that is ready now" : isBackend ? ", a backend of \(names)" : ""
+                (titles.isEmpty ? "" : ", a backend of \(Self.list(titles))")
+                + (isOutage ? ", and selects none that is ready now" : "")
             let isCutOff: Bool = !isDeletion && (isOutage || next.isEmpty) && isRoutedBeyondGrant()
             // Any other change that takes pods out needs a person anyway.
             let mayBeOwn: Bool = isDeletion || change.state.grantedUIDs != nil
-            let peers: [ServicePeer] = mayBeOwn ? workloads(of: lost, selectedBy: selector) + routes.map(peer) : []
+            let peers: [ServicePeer] =
+                mayBeOwn ? workloads(of: lost, selectedBy: selector) + (isDeletion ? routes.map(peer) : []) : []
             add(
                 .workLost, "takes \(NumberText.count(lost.count, "ready pod")) out of the Service\(rest)",
-                isOwnWork: isDeletion, isOutage: isOutage, otherOutage: isBackend ? .route : nil,
-                reachesOthers: isCutOff, peers: peers)
+                isOwnWork: isDeletion, isOutage: isOutage, otherOutage: routes.isEmpty ? nil : .route,
+                reachesOthers: isCutOff, affected: titles, peers: peers)
         } else if let port = used.min() {
             let onlyRemoves: Bool = next == selector && ports(change.after).isSubset(of: ports(change.before))
             let isKept: Bool = ports(change.after).contains { $0[0]?.integerValue == port }
@@ -74,7 +75,7 @@ extension EffectSearch {
             else { continue }
             add(
                 .workLost, "removes a port that Service \(Self.name(of: service)) uses",
-                isOwnWork: change.isRolledBack(with: service)
+                isOwnWork: change.isRolledBack(with: service), affected: ["Service \(Self.name(of: service))"]
             )
         }
     }
@@ -164,7 +165,9 @@ extension EffectSearch {
                 add(.accessGained, "gets a part of the traffic of Service \(name)")
                 joinsService = true
             } else {
-                add(.workLost, "takes pods out of Service \(name)", isOwnWork: change.isRolledBack(with: service))
+                add(
+                    .workLost, "takes pods out of Service \(name)", isOwnWork: change.isRolledBack(with: service),
+                    affected: ["Service \(name)"])
             }
         }
         for policy in answer(to: .networkPolicies) ?? [] {

@@ -132,20 +132,23 @@ struct EffectSearch {
             add(
                 effect.type, effect.text, isOutage: effect.isOutage == true, otherOutage: effect.otherOutage,
                 cause: "\(cause), which ",
-                reachesOthers: other.reachesOthers, dependents: effect.dependents)
+                reachesOthers: other.reachesOthers, dependents: effect.dependents, affected: effect.affected,
+                missingPods: effect.missingPods)
         }
     }
 
     mutating func add(
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false,
         otherOutage: PlannedEffect.OtherOutage? = nil, cause: String = "",
-        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], jobUIDs: [String] = [],
+        users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], affected: [String] = [],
+        missingPods: Int? = nil, jobUIDs: [String] = [],
         readers: [RelatedObject] = [], peers: [ServicePeer] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
         effect.otherOutage = otherOutage
         effect.dependents = PlannedEffect.entries(for: dependents)
+        (effect.affected, effect.missingPods) = (PlannedEffect.entries(for: affected), missingPods)
         if !found.contains(where: { $0.effect == effect }) {
             found.append(
                 FoundEffect(

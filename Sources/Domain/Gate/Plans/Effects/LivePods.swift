@@ -193,6 +193,20 @@ extension TargetChange {
         return state.otherTransitions.contains { $0.isAbout(self) && $0.restartedTemplate == template }
     }
 
+    /// Whether the return to the earlier template would stop all of the new pods before an earlier one is ready.
+    var stopsAllPodsInRollback: Bool {
+        guard changesTemplate, before != nil, through == nil, !isOnlyInRollback, revisionQuery != nil else {
+            return false
+        }
+        func size(_ spec: JSONValue?) -> Int {
+            min((spec?["replicas"] ?? state.status?["desiredNumberScheduled"]).podCount ?? 1, 1 << 12)
+        }
+        var undoing: TargetChange = self
+        (undoing.before, undoing.after) = (after, before)
+        return min(size(before), size(after)) > 0
+            && LivePods(ready: size(after), of: undoing).turnover(withChangeAt: size(before)).remaining == 0
+    }
+
     /// The change in the worst order with those that are not stored yet.
     fileprivate var besideOtherTransitions: TargetChange {
         var change: TargetChange = self

@@ -2,40 +2,37 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Somebody who adds a disruption budget, a Service or a route says that they need pods. No earlier approval has weighed that.
 extension PolicySet {
-    /// The losses that a change causes only because of such objects from after the admission of a plan.
+    /// Whether a write of a Helm rollback harms an object that somebody has added or changed since the admission of a plan.
     ///
-    /// The objects of the plan itself and of the target's Helm release do not count.
-    package func losses(of change: TargetChange, toNeighborsSince start: Timestamp?, besides plan: PlanStatus)
-        -> [PlannedEffect]
-    {
-        guard let start else { return [] }
+    /// The plan does not show what most of these writes affect, so the times of the objects decide. Those of the plan itself and of the
+    /// target's release do not count.
+    package func harmsLaterNeighbor(_ change: TargetChange, since start: Timestamp?, besides plan: PlanStatus) -> Bool {
+        guard let start else { return false }
         let release: String? = (change.state.annotationsBefore ?? change.state.annotations)[
             WrittenContent.releaseAnnotation]
         var present: TargetChange = change
         present.state.knownEffects = nil
-        var (earlier, hasLater): (TargetChange, Bool) = (present, false)
-        for query in [.budgets, .services] + ServiceRoute.kinds.map(Neighbors.Query.all) {
-            guard case .found(let objects)? = change.state.neighbors.answers[query] else { continue }
-            let planned: Set<String> = Set(plan.changes.filter { $0.kind.name == query.kind.kind }.map(\.target))
-            let known: [JSONValue] = objects.filter { object in
-                planned.contains(EffectSearch.name(of: object)) || (release != nil && object.helmRelease == release)
-                    || (object.specChangedAt ?? PodView(object).createdAt).map { $0 <= start } == true
+        let losses: [FoundEffect] = EffectSearch(DecodedChange(present), under: self).found.filter {
+            $0.effect.type == .workLost || !$0.isOwnWork
+        }
+        let unseen: Set<String> = Set(losses.flatMap(\.effect.affected)).subtracting(
+            plan.targetTitles + plan.changes(to: change).flatMap(\.effects).flatMap(\.affected))
+        return change.state.neighbors.answers.contains { query, answer in
+            guard case .found(let objects) = answer else { return false }
+            return objects.contains { object in
+                unseen.contains("\(query.kind.kind) \(EffectSearch.name(of: object))")
+                    && (release == nil || object.helmRelease != release)
+                    && (object.specChangedAt ?? PodView(object).createdAt).map { $0 <= start } != true
             }
-            earlier.state.neighbors.answers[query] = .found(known)
-            hasLater = hasLater || known.count < objects.count
         }
-        guard hasLater else { return [] }
-        func losses(of change: TargetChange) -> [PlannedEffect] {
-            EffectSearch(DecodedChange(change), under: self).found.map(\.effect).filter { $0.type == .workLost }
-        }
-        let known: [PlannedEffect] = losses(of: earlier) + plan.changes(to: change).flatMap(\.effects)
-        return losses(of: present).filter { !known.contains($0) }
     }
 }
 
 extension PlanStatus {
+    /// Named as in `PlannedEffect.affected`.
+    var targetTitles: [String] { changes.map { "\($0.kind.name) \($0.target)" } }
+
     func changes(to target: TargetChange) -> [PlannedChange] {
         changes.filter { $0.kind == target.kind && $0.target == target.target }
     }

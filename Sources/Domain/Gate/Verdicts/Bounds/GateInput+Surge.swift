@@ -16,12 +16,11 @@ extension GateInput {
 
     /// Helm runs these hooks before it changes the workloads, so they start beside a stuck rollout that the command would end.
     private func surgeOfFirstHooks(beyondLimitsOf policies: [CompiledPolicy]) -> Finding? {
-        let (hooks, others): ([WorkloadChange], [WorkloadChange]) = (
-            workloads.changed.filter(\.change.createsFirstHook), workloads.changed.filter { !$0.change.createsHook }
-        )
-        guard request.grant == nil, hooks.contains(where: \.addsGPUs), !others.isEmpty else { return nil }
+        guard request.grant == nil, workloads.changed.contains(where: { $0.addsGPUs && request.runsFirst($0.change) }),
+            workloads.changed.contains(where: { !$0.change.createsHook })
+        else { return nil }
         var first: ChangeRequest = asked
-        first.changes = asked.changes.filter(\.createsFirstHook)
+        first.changes = asked.changes.filter(request.runsFirst)
         return GateInput(first, in: context).surgeOfAllChanges(beyondLimitsOf: policies, isTemporary: true)
     }
 
@@ -173,11 +172,5 @@ extension Finding {
     var surgeGPUs: Int {
         guard case .surgeExceedsGPUs(let found, let limit, _) = self else { return 0 }
         return found - limit
-    }
-}
-
-extension TargetChange {
-    fileprivate var createsFirstHook: Bool {
-        createsHook && !isOnlyInRollback && state.annotations[WrittenContent.hookAnnotation]?.contains("pre-") == true
     }
 }

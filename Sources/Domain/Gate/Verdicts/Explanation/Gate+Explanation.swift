@@ -29,14 +29,13 @@ extension Gate {
             input.impactCause
             + (left.map { "; GPUs outside of grant \($0.task) require approval until \($0.until)" } ?? "")
         // An approval for any other reason also lets the rollout exceed the limit, so the approver must read that.
-        if assessment.verdict.decision == .requireApproval, let surge = input.lackOfRoom {
-            explanation.surgeGPUs = input.surge(beyondLimitsOf: enforced)?.surgeGPUs
-            if !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) }) {
+        if assessment.verdict.decision == .requireApproval {
+            if let surge = assessment.surge.map({ BuiltInRules.approval(because: $0).0.message }),
+                !assessment.verdict.rules.contains(where: { $0.message == surge && !$0.isExplained(by: input.impact) })
+            {
                 explanation.cause += "; \(surge)"
             }
-        }
-        if assessment.verdict.decision == .requireApproval {
-            for reason in input.lackOfRoomForRollback { explanation.cause += "; \(reason)" }
+            for risk in input.risksOfRollback { explanation.cause += "; \(risk)" }
         }
         if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
             assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact }),

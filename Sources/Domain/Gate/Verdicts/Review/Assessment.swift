@@ -1,3 +1,4 @@
+import Findings
 import InterlockAPI
 import KubeCore
 
@@ -35,6 +36,8 @@ public struct Assessment: Sendable, Hashable {
     package var shortages: [String] = []
     /// What the effects assume about a cluster that was not read.
     package var assumptions: [String] = []
+    /// The GPU limit or the grant that extra pods can exceed, even if the verdict gives another reason.
+    var surge: Finding?
     /// The content of the rules that require approval, by `policy/rule`.
     var contents: [String: RuleContent] = [:]
     /// The review digests that a signature in a manifest can name: today's, and that of Interlock 0.3.

@@ -45,11 +45,10 @@ extension Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
+        let surge: Finding? = isAudited ? nil : input.surge(beyondLimitsOf: findings.enforced.map(\.policy))
+        let lackOfRoom: Finding? = isAudited ? nil : surge ?? input.surgeBeyondGrant
         if requirements.isEmpty, !isAudited,
-            let finding = input.leftGrant.map({
-                Finding.outsideOfGrant(grant: $0.task, until: $0.until)
-            })
-                ?? input.surge(beyondLimitsOf: findings.enforced.map(\.policy)) ?? input.surgeBeyondGrant
+            let finding = input.leftGrant.map({ Finding.outsideOfGrant(grant: $0.task, until: $0.until) }) ?? lackOfRoom
         {
             let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)
@@ -79,9 +78,11 @@ extension Gate {
         verdict.rules = rules
         verdict.warnings = findings.warnings
 
+        let shownSurge: Finding? = verdict.decision == .requireApproval ? surge : nil
         var assessment = Assessment(
-            plan: plan(of: input, over: window, rules), verdict: verdict, requirements: requirements,
+            plan: plan(of: input, over: window, rules, surge: shownSurge), verdict: verdict, requirements: requirements,
             advisories: findings.advisories)
+        assessment.surge = lackOfRoom
         assessment.uncounted = findings.uncounted
         assessment.contents = findings.contents
         assessment.reviewDigests =
@@ -110,7 +111,9 @@ extension Gate {
         return assessment
     }
 
-    private static func plan(of input: GateInput, over window: DurationString, _ rules: [RuleVerdict]) -> PlanStatus {
+    private static func plan(of input: GateInput, over window: DurationString, _ rules: [RuleVerdict], surge: Finding?)
+        -> PlanStatus
+    {
         var plan = PlanStatus()
         plan.impact = input.impact
         plan.cost = input.estimate.planCost(over: window)
@@ -123,7 +126,7 @@ extension Gate {
             plan.changes[first].sum = [plan.changes[first].sum, total].compactMap(\.self).joined(separator: "; ")
         }
         if let pool = input.request.warmPool { plan.changes.append(sandbox(of: pool)) }
-        let terms = PlanTerms(of: plan, intent: PlanDigest.intent(of: input.request), rules: rules)
+        let terms = PlanTerms(of: plan, intent: PlanDigest.intent(of: input.request), rules: rules, surge: surge)
         plan.terms = terms
         plan.digest = terms.digest
         plan.reviewDigest = PlanDigest.forReview(of: input.request, cost: plan.cost, rules: rules)

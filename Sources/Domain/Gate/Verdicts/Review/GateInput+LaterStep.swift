@@ -26,8 +26,7 @@ extension GateInput {
     /// A loss that the step causes now, and that the admitted plan does not show; nil if there is none.
     package func loss(beyond plan: PlanStatus, admittedAt start: Timestamp?) -> String? {
         // Helm writes the workloads of one budget or Service in any order, so any of them can be the last.
-        let accepted: Set<String> = Set(
-            plan.changes.filter { !$0.isOnlyInRollback }.flatMap(\.effects).compactMap(\.sharedOutage))
+        let shared: [String] = plan.changes.filter { !$0.isOnlyInRollback }.flatMap(\.effects).flatMap(\.sharedDegrees)
         // Nobody has relied on the pods of a workload that the plan itself creates, together with its autoscaler.
         for decoded in changes where decoded.change.through == nil || !plan.creates(decoded.change) {
             // The loss of a workload and its autoscaler appears with whichever of their writes comes last.
@@ -37,8 +36,6 @@ extension GateInput {
                         && !$0.name.hasPrefix(HelmRollback.writePrefix))
             }.flatMap(\.effects)
             let own = OwnChanges(decoded: decoded, request: request, context: context)
-            let later: [PlannedEffect] = context.policies.losses(
-                of: decoded.change, toNeighborsSince: start, besides: plan)
             let found: FoundEffect? = EffectSearch(own).found.first { found in
                 let effect: PlannedEffect = found.effect
                 if found.isLossOfAdded(by: decoded.change), own.mayDisconnect(found.peers, in: plan),
@@ -51,8 +48,10 @@ extension GateInput {
                 {
                     return false
                 }
+                // An object that the plan itself writes can depend on the target only after that write.
+                let accepted: Set<String> = Set(shared + plan.targetTitles.filter(effect.affected.contains))
                 return effect.type != .accessGained && decoded.harms.contains(effect)
-                    && (later.contains(effect) || !found.isCovered(by: shown, or: accepted))
+                    && !found.isCovered(by: shown, or: accepted)
             }
             if let found { return "the change of \(decoded.title) now \(found.effect.text)" }
         }
@@ -100,31 +99,38 @@ extension GateInput {
     }
 
     /// Why its new pods have no room beside the old ones now, under a GPU limit or in a grant; nil if they have.
-    var lackOfRoom: String? {
+    private var lackOfRoom: String? {
         guard !context.policies.audits(request) else { return nil }
         return (surge(beyondLimitsOf: enforcedPolicies) ?? surgeBeyondGrant).map {
             BuiltInRules.approval(because: $0).0.message
         }
     }
 
-    /// The same for an approved change, if others have taken the room since its approvers saw it.
-    package func unseenSurge(beyond plan: PlanStatus) -> String? {
-        guard !request.isApprovedRollback, !context.policies.audits(request),
-            let surge = surge(beyondLimitsOf: enforcedPolicies), surge.surgeGPUs > plan.explanation?.surgeGPUs ?? 0
+    /// How an approved change now goes further beyond a disruption budget or a GPU limit than its approvers saw; nil if it does not.
+    package func unseenExcess(beyond plan: PlanStatus) -> String? {
+        guard !request.isApprovedRollback, !context.policies.audits(request) else { return nil }
+        for decoded in changes {
+            // A budget that the plan does not name is a new loss.
+            let deeper: PlannedEffect? = decoded.harms.first { effect in
+                effect.shortages.contains { $0.value > plan.terms?.missingPods[$0.key] ?? .max }
+            }
+            if let deeper { return "the change of \(decoded.title) now \(deeper.text)" }
+        }
+        guard let surge = surge(beyondLimitsOf: enforcedPolicies), surge.surgeGPUs > plan.terms?.surgeGPUs ?? 0
         else { return nil }
         return BuiltInRules.approval(because: surge).0.message
     }
 
-    /// The same for a step of a task, whether or not that was approved.
+    /// Why a step of a task must wait for room or for ready pods, whether or not that task was approved.
     package func lackOfRoom(for task: AgentTaskStatus) -> String? {
         guard task.verdict?.decision == .requireApproval, let plan = task.plan else { return lackOfRoom }
-        return unseenSurge(beyond: plan)
+        return unseenExcess(beyond: plan)
     }
 
     package var runsCronJob: Bool { request.changes.contains { !$0.cronJobsOfRun.isEmpty } }
 
-    /// Why the rollback that its approval covers may find no room.
-    var lackOfRoomForRollback: [String] {
+    /// What the rollback that its approval covers can do beyond the plan: exceed a limit, find no room, or cause an outage.
+    var risksOfRollback: [String] {
         guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true
         else { return [] }
         func excess(with gpus: (WorkloadChange) -> Int) -> String? {
@@ -135,7 +141,13 @@ extension GateInput {
             return "up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
         }
         let creations: String? = excess { request.defers($0.change) ? $0.most.after.gpusOutside : 0 }
+        // The plan shows no outage for a workload that has no ready pod now, but it can have some when another one fails.
+        let stopped: [String] = changes.filter {
+            $0.change.stopsAllPodsInRollback && !$0.harms.contains { $0.isOutage == true }
+        }.map(\.title)
         return [
+            stopped.isEmpty
+                ? nil : "its rollback stops all pods of \(EffectSearch.list(stopped)), even if they have become ready",
             excess(with: \.rollbackSurgeGPUs).map { "during its rollback, \($0)" },
             creations.map { "its rollback is denied if its new pods find no room, and with them \($0)" },
         ].compactMap(\.self)

@@ -17,6 +17,7 @@ public enum PlanDifference {
         let parts =
             changes(before.plan.changes, after.plan.changes) + purpose(before.plan.purpose, after.plan.purpose)
             + cost(before.plan.cost, after.plan.cost)
+            + harms(before.plan, after.plan)
             + rules(before.verdict?.rules ?? [], after.verdict?.rules ?? [])
         if parts.isEmpty { return "a field that the status does not list was edited" }
         let rest = parts.count > maximumNamed ? ["\(parts.count - maximumNamed) more differences"] : []
@@ -110,6 +111,28 @@ public enum PlanDifference {
         guard let value else { return "nothing" }
         let text = value.stringValue?.shown ?? value.text()
         return text.count > maximumValue ? text.prefix(maximumValue) + "…" : text
+    }
+
+    /// The cluster can change these while the request stays the same.
+    private static func harms(_ before: PlanStatus, _ after: PlanStatus) -> [String] {
+        guard let old = before.terms, let new = after.terms, old.intent == new.intent else { return [] }
+        var parts: [String] = []
+        if old.losses != new.losses || old.missingPods != new.missingPods {
+            func sentences(_ plan: PlanStatus, unlike other: PlanStatus, _ word: String) -> [String] {
+                plan.changes.flatMap { change in
+                    let known: [PlannedEffect] = other.changes.first { $0.name == change.name }?.effects ?? []
+                    return change.effects.filter { !known.contains($0) }.map {
+                        "the change of \(change.kind.name) \(change.target) \(word) \($0.text)"
+                    }
+                }
+            }
+            let added: [String] = sentences(after, unlike: before, "now")
+            parts = added.isEmpty ? sentences(before, unlike: after, "no longer") : added
+        }
+        if old.surgeGPUs != new.surgeGPUs {
+            parts.append("extra pods can exceed a GPU limit by \(new.surgeGPUs ?? 0) instead of \(old.surgeGPUs ?? 0)")
+        }
+        return parts
     }
 
     private static func purpose(_ before: [String: String], _ after: [String: String]) -> [String] {

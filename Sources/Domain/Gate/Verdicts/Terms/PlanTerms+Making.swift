@@ -4,7 +4,7 @@ import JSON
 
 extension PlanTerms {
     /// The terms of a plan, with their digest.
-    init(of plan: PlanStatus, intent: String, rules verdicts: [RuleVerdict]) {
+    init(of plan: PlanStatus, intent: String, rules verdicts: [RuleVerdict], surge: Finding? = nil) {
         self.init()
         self.intent = intent
         rules = Set(
@@ -28,6 +28,8 @@ extension PlanTerms {
                     "\(change.name) \($0)"
                 }
             }.withoutRepetition + (verdicts.contains(where: \.isAboutPreemption) ? [Finding.preemptionCode] : [])
+        for effect in plan.changes.flatMap(\.effects) { missingPods.merge(effect.shortages, uniquingKeysWith: max) }
+        surgeGPUs = surge?.surgeGPUs
         drains = plan.changes.compactMap { change in
             guard let evictions = change.evictions else { return nil }
             var drain = Drain()
@@ -53,7 +55,7 @@ extension PlanTerms {
     }
 
     /// Whether a person who agreed to `seen` has agreed to these terms: they ask for the same, under no other rule, and
-    /// neither cost more, nor lose more, nor drain more busy nodes.
+    /// neither cost more, nor lose more, nor exceed a limit further, nor drain more busy nodes.
     package func isWithin(_ seen: PlanTerms) -> Bool {
         let (increase, overlap) = (hourlyIncrease ?? .zero, hourlyOverlap ?? .zero)
         return intent == seen.intent && Set(rules).isSubset(of: seen.rules) && Set(losses).isSubset(of: seen.losses)
@@ -61,6 +63,8 @@ extension PlanTerms {
             && increase <= seen.hourlyIncrease ?? .zero && overlap <= seen.hourlyOverlap ?? .zero
             && (isUnlimited != true || seen.isUnlimited == true)
             && (isCostUnknown != true || seen.isCostUnknown == true)
+            && missingPods.allSatisfy { $0.value <= seen.missingPods[$0.key] ?? 0 }
+            && surgeGPUs ?? 0 <= seen.surgeGPUs ?? 0
             && drains.allSatisfy { $0.count <= seen.drain(of: $0.change)?.count ?? 0 }
     }
 
@@ -102,12 +106,20 @@ extension PlannedEffect {
     /// What an approval of this effect covers. Somebody who accepts fewer ready pods has not accepted that none is left.
     var degrees: [String] {
         [type.rawValue] + (isOutage == true ? ["Outage"] : []) + [otherOutage?.rawValue].compactMap(\.self)
-            // Anybody can add an owner to an object later, so an approval covers only the dependents that it names.
-            + dependents
+            // Anybody can come to depend on the target later, so an approval covers only the objects that it names.
+            + dependents + affected
     }
 
-    /// The degree for which no ready pod is left among all the workloads of a disruption budget or a Service.
-    var sharedOutage: String? { otherOutage == .route ? nil : otherOutage?.rawValue }
+    /// The degrees that concern all the workloads of a disruption budget or a Service.
+    var sharedDegrees: [String] {
+        missingPods != nil || otherOutage == .service ? affected + [otherOutage?.rawValue].compactMap(\.self) : []
+    }
+
+    /// As in `PlanTerms.missingPods`.
+    var shortages: [String: Int] {
+        guard let budget = affected.first, let missingPods else { return [:] }
+        return [budget: missingPods]
+    }
 }
 
 extension FoundEffect {
@@ -117,7 +129,7 @@ extension FoundEffect {
     func isCovered(by shown: [PlannedEffect], or accepted: Set<String> = []) -> Bool {
         // A ConfigMap can restart several workloads, and the loss of one does not cover that of another.
         accepted.union(shown.filter { $0.text.hasPrefix(cause) }.flatMap(\.degrees)).isSuperset(of: effect.degrees)
-            // The plans of earlier releases have only the text of an outage.
-            || shown.contains { $0.text == effect.text && $0.dependents == effect.dependents }
+            // The plans of earlier releases have only the text of an effect.
+            || shown.contains { $0.text == effect.text && $0.dependents == effect.dependents && $0.affected.isEmpty }
     }
 }

@@ -74,7 +74,7 @@ extension WriteJudge {
             if let doubt = input.doubt { throw doubt }
             guard !write.review.isDryRun else { return nil }
             status.steps[index] = WriteMachine.outdated(status.steps[index], because: cause)
-            _ = try await context.write(status, of: task)
+            try await store(outdated: status, of: task)
             // The next try judges the write without this task.
             throw ControllerError.outdatedRead("AgentTask \(task.key)")
         }
@@ -104,14 +104,22 @@ extension WriteJudge {
         let input: GateInput = try admission.lock.assumed.snapshot(for: change.uid, at: context.now())
             .evaluate(step: change, of: plan)
         let harm: String? = input.harm(beyond: plan, admittedAt: task.status.admission?.at)
-        guard let loss = harm ?? input.unseenSurge(beyond: plan) else { return nil }
+        guard let loss = harm ?? input.unseenExcess(beyond: plan) else { return nil }
         if let doubt = input.doubt { throw doubt }
         guard !whole.review.isDryRun else { return loss }
         var status: AgentTaskStatus = task.status
         status.steps = status.steps.map { WriteMachine.outdated($0, because: loss) }
         // After a conflict, the next attempt finds the same loss.
-        _ = try await context.write(status, of: task)
+        try await store(outdated: status, of: task)
         return loss
+    }
+
+    /// Also gives back the room of the outdated steps. The same writes are judged anew in a moment, and must not count twice.
+    private func store(outdated status: AgentTaskStatus, of task: AgentTask) async throws {
+        guard try await context.write(status, of: task) == .written else { return }
+        var stored: AgentTask = task
+        stored.status = status
+        try await pipeline.ledgers.followWorkloads(in: task.metadata.namespace, knowing: stored)
     }
 
     /// Why the policies would stop an admitted command halfway; nil if they would not. Its approval stays, because room can come back.
@@ -138,7 +146,7 @@ extension WriteJudge {
         var request: ChangeRequest = pipeline.admission.request(of: task, for: changes)
         // Use the user and groups of this request, which may have changed since the plan.
         (request.requester, request.requesterGroups) = (write.review.user, write.review.groups)
-        request.hasAcceptedSurge = task.status.plan?.explanation?.surgeGPUs != nil
+        request.hasAcceptedSurge = task.status.plan?.terms?.surgeGPUs != nil
         return request
     }
 
@@ -161,7 +169,7 @@ extension WriteJudge {
         let present: GateInput = try snapshot.evaluate(step: request, of: plan)
         if let loss = present.loss(beyond: plan, admittedAt: status.admission?.at) { return loss }
         // A command that has begun is better finished.
-        if !status.hasBegunWrites, let surge = present.unseenSurge(beyond: plan) { return surge }
+        if !status.hasBegunWrites, let excess = present.unseenExcess(beyond: plan) { return excess }
         return status.verdict.flatMap { Gate.newRequirement(of: input, since: $0) }
     }
 

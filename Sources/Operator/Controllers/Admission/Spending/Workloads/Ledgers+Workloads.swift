@@ -125,8 +125,10 @@ extension Ledgers {
     /// Ends the reservations that are no longer needed. Only a workload that does not show its admitted size is read, to
     /// find out whether its write has failed or the watch is behind, and one with the shares of several agents.
     ///
-    /// - Parameter namespace: nil for all.
-    func followWorkloads(in namespace: String?) async throws {
+    /// - Parameters:
+    ///   - namespace: nil for all.
+    ///   - latest: a task whose status the cache may not show yet.
+    func followWorkloads(in namespace: String?, knowing latest: AgentTask? = nil) async throws {
         guard !context.cluster.countedWorkloads.isEmpty else { return }
         // Check the tasks before reading the workloads. Otherwise a task that writes and finishes in between would
         // leave its workload counted at the earlier size.
@@ -137,7 +139,7 @@ extension Ledgers {
                 $0.endedAt == nil && ($0.isObserved != true || !$0.shares.isEmpty)
                     && (namespace == nil || $0.namespace == namespace)
             }
-            return open.map { (entry: $0, mayStillBeWritten: mayStillBeWritten($0)) }
+            return open.map { (entry: $0, mayStillBeWritten: mayStillBeWritten($0, knowing: latest)) }
         }
         var readings: [(entry: CountedWorkload, reading: WorkloadList.Reading)] = []
         for (entry, mayStillBeWritten) in entries {
@@ -164,7 +166,12 @@ extension Ledgers {
     }
 
     /// Whether the entry's task may still write the workload.
-    private func mayStillBeWritten(_ entry: CountedWorkload) -> Bool {
+    private func mayStillBeWritten(_ entry: CountedWorkload, knowing latest: AgentTask?) -> Bool {
+        if let latest, latest.metadata.uid == entry.taskUID,
+            latest.status.steps.contains(where: { $0.name == entry.change && $0.phase == .skipped })
+        {
+            return false
+        }
         guard let cached = context.cluster.task(of: entry) else { return false }
         if lock.assumed.contains(cached.uid) || cached.phase == .planning { return true }
         guard cached.phase?.isInProgress == true else { return false }

@@ -33,7 +33,7 @@ struct HelmFollowUp {
             let start = step.startedAt ?? task.status.admission?.at, now - start < WriteMachine.timeout.duration
         else { return false }
         if hasFailed, let plan = task.status.plan,
-            !policies.losses(of: change, toNeighborsSince: task.status.admission?.at, besides: plan).isEmpty
+            policies.harmsLaterNeighbor(change, since: task.status.admission?.at, besides: plan)
         {
             return false
         }
