@@ -932,8 +932,8 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
-                      missingPods:
-                        description: Most ready pods that each disruption budget lacks.
+                      remainingPods:
+                        description: Fewest ready pods that each breached disruption budget keeps.
                         type: object
                         additionalProperties:
                           type: integer
@@ -1425,8 +1425,8 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
-                              missingPods:
-                                description: Ready pods that the affected disruption budget lacks.
+                              remainingPods:
+                                description: Ready pods that the affected disruption budget keeps.
                                 type: integer
                                 format: int64
                             required:
@@ -1575,8 +1575,8 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
-                            missingPods:
-                              description: Most ready pods that each disruption budget lacks.
+                            remainingPods:
+                              description: Fewest ready pods that each breached disruption budget keeps.
                               type: object
                               additionalProperties:
                                 type: integer
@@ -2118,8 +2118,8 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
-                        missingPods:
-                          description: Most ready pods that each disruption budget lacks.
+                        remainingPods:
+                          description: Fewest ready pods that each breached disruption budget keeps.
                           type: object
                           additionalProperties:
                             type: integer
@@ -8024,8 +8024,8 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
-                      missingPods:
-                        description: Most ready pods that each disruption budget lacks.
+                      remainingPods:
+                        description: Fewest ready pods that each breached disruption budget keeps.
                         type: object
                         additionalProperties:
                           type: integer
@@ -8517,8 +8517,8 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
-                              missingPods:
-                                description: Ready pods that the affected disruption budget lacks.
+                              remainingPods:
+                                description: Ready pods that the affected disruption budget keeps.
                                 type: integer
                                 format: int64
                             required:
@@ -8667,8 +8667,8 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
-                            missingPods:
-                              description: Most ready pods that each disruption budget lacks.
+                            remainingPods:
+                              description: Fewest ready pods that each breached disruption budget keeps.
                               type: object
                               additionalProperties:
                                 type: integer
@@ -9210,8 +9210,8 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
-                        missingPods:
-                          description: Most ready pods that each disruption budget lacks.
+                        remainingPods:
+                          description: Fewest ready pods that each breached disruption budget keeps.
                           type: object
                           additionalProperties:
                             type: integer
@@ -11401,8 +11401,8 @@ spec:
                         items:
                           type: string
                         x-kubernetes-list-type: atomic
-                      missingPods:
-                        description: Most ready pods that each disruption budget lacks.
+                      remainingPods:
+                        description: Fewest ready pods that each breached disruption budget keeps.
                         type: object
                         additionalProperties:
                           type: integer
@@ -11894,8 +11894,8 @@ spec:
                                 items:
                                   type: string
                                 x-kubernetes-list-type: atomic
-                              missingPods:
-                                description: Ready pods that the affected disruption budget lacks.
+                              remainingPods:
+                                description: Ready pods that the affected disruption budget keeps.
                                 type: integer
                                 format: int64
                             required:
@@ -12044,8 +12044,8 @@ spec:
                               items:
                                 type: string
                               x-kubernetes-list-type: atomic
-                            missingPods:
-                              description: Most ready pods that each disruption budget lacks.
+                            remainingPods:
+                              description: Fewest ready pods that each breached disruption budget keeps.
                               type: object
                               additionalProperties:
                                 type: integer
@@ -12587,8 +12587,8 @@ spec:
                           items:
                             type: string
                           x-kubernetes-list-type: atomic
-                        missingPods:
-                          description: Most ready pods that each disruption budget lacks.
+                        remainingPods:
+                          description: Fewest ready pods that each breached disruption budget keeps.
                           type: object
                           additionalProperties:
                             type: integer
@@ -15608,8 +15608,8 @@ spec:
                                   items:
                                     type: string
                                   x-kubernetes-list-type: atomic
-                                missingPods:
-                                  description: Ready pods that the affected disruption budget lacks.
+                                remainingPods:
+                                  description: Ready pods that the affected disruption budget keeps.
                                   type: integer
                                   format: int64
                               required:

@@ -26,7 +26,7 @@ extension FullObjects {
             agent: helper
             summary: Scale db
             operation: Scale
-            changes: [{kind: StatefulSet.apps, name: db, actions: [Scale], paths: [/spec/replicas], effects: [{type: DataLost, text: t, outage: true, otherOutage: RouteOutage, dependents: [Pod a], affected: [Ingress a], missingPods: 1}]}]
+            changes: [{kind: StatefulSet.apps, name: db, actions: [Scale], paths: [/spec/replicas], effects: [{type: DataLost, text: t, outage: true, otherOutage: RouteOutage, dependents: [Pod a], affected: [Ingress a], remainingPods: 1}]}]
             outcome: Denied
             audited: true
             reason: why

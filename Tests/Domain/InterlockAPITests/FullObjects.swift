@@ -4,7 +4,7 @@ enum FullObjects {
 
     static let digest = "sha256:" + String(repeating: "3f", count: 32)
     private static let terms = """
-        {digest: "\(digest)", intent: "\(digest)", rules: [a], currency: USD, hourlyBefore: "1", hourlyAfter: "2", hourlyIncrease: "1", hourlyOverlap: "1", unlimited: true, costUnknown: true, losses: [c WorkLost], missingPods: {PodDisruptionBudget b: 1}, surgeGPUs: 2, drains: [{change: c, count: 1, nodes: [a], work: \(work)}]}
+        {digest: "\(digest)", intent: "\(digest)", rules: [a], currency: USD, hourlyBefore: "1", hourlyAfter: "2", hourlyIncrease: "1", hourlyOverlap: "1", unlimited: true, costUnknown: true, losses: [c WorkLost], remainingPods: {PodDisruptionBudget b: 1}, surgeGPUs: 2, drains: [{change: c, count: 1, nodes: [a], work: \(work)}]}
         """
 
     private static let work = """
@@ -51,7 +51,7 @@ enum FullObjects {
                 pods: [{namespace: ml, name: train, node: node, gpus: 8, startedAt: "2026-11-21T10:08:59Z"}]}
               routine: [Scale]
               grant: g
-              effects: [{type: DataLost, text: deletes the volume data, dependents: [Pod a]}, {type: WorkLost, text: stops it, outage: true, otherOutage: BudgetOutage, affected: [PodDisruptionBudget b], missingPods: 1}]
+              effects: [{type: DataLost, text: deletes the volume data, dependents: [Pod a], affected: [Job b]}, {type: WorkLost, text: stops it, outage: true, otherOutage: BudgetOutage, affected: [PodDisruptionBudget b], remainingPods: 1}]
               verb: Update
               unlisted: [/spec/model]
               sum: 1 → 6 nodes within 1h without approval

@@ -19,7 +19,7 @@ class Life:
 
 
 def gpus_of(pod):
-    return int(pod["spec"]["containers"][0]["resources"]["limits"].get("nvidia.com/gpu", 0))
+    return int(pod["spec"]["containers"][0]["resources"].get("limits", {}).get("nvidia.com/gpu", 0))
 
 
 def cost_of(lives):

@@ -61,6 +61,12 @@ class OperatorStory(GrantStory):
         require(sum("20.64 USD per hour" in note for note in notes) == 2, f"the notices say: {notes}")
         self.note = "only what a person has raised or rewritten still runs"
 
+    def deleted_training(self):
+        """Its status counts no ready replicas, but the approver must read that its pods stop."""
+        training = self.person.create(self.training("PyTorchJob", "theirs"))
+        self.refused(lambda: self.agent.delete(training), "stops its pods")
+        self.note = "the request has named the loss"
+
     def kept_workers(self):
         """An operator leaves running pods as they are, so a smaller spec frees no room."""
         self.begin(gpus=5)

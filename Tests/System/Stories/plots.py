@@ -72,7 +72,7 @@ METHODS = {
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
         scaled-sibling late-service generated-release late-route hook-beside-surge late-budget late-reader
-        recreated-repair
+        recreated-repair summed-outage
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """
@@ -89,7 +89,7 @@ METHODS = {
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
         owners-replicas new-autoscaler lost-ends owned-volume
     """,
-    "operator": "taken-training leased-workers kept-workers ended-training raised-part shown-values",
+    "operator": "taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training",
     "pool": "moved-job earlier-lease",
     "preemption": """
         preempting-pods cordoned-room taken-memory terminating-room filled-node default-class cpu-preemption
@@ -121,6 +121,7 @@ METHODS = {
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
+        growing-outage deleted-schedule
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
@@ -128,7 +129,7 @@ METHODS = {
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
-        later-reader
+        later-reader numbered-port
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

@@ -493,6 +493,16 @@ class ChartStory(ReleaseStory):
         require("interlock wait helm-rollback" in text and self.ready_pods("api"), f"helm rollback: {text}")
         self.expect("Rollback was a success", "rollback", "web", 1)
 
+    def summed_outage(self):
+        """The reason of a request names an outage, also if another change has the highest impact."""
+        self.web["spec"]["strategy"] = {"type": "Recreate"}
+        self.save(self.web, make("Secret", "db", self.name, stringData={"password": "1"}))
+        self.install_under_limit(1)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
+        self.save(self.web, make("Secret", "db", self.name, stringData={"password": "2"}))
+        text = self.helm("upgrade", "web", self.chart)
+        require(re.search(r"Reason: .*stops its only ready pod", text), f"helm upgrade: {text}")
+
     def recreated_repair(self):
         """A repair stops no ready pod, but its rollback can, so the approver must read that."""
         pod = self.web["spec"]["template"]["spec"]["containers"][0]

@@ -391,6 +391,31 @@ class RolloutStory(Team):
         patiently(send)
         self.note = "the deeper breach has needed an approval"
 
+    def growing_outage(self):
+        """Whoever has accepted that no pod is left is not asked again because the budget has grown with its workload."""
+        item = self.server("chat", 3, gpus=0)
+        self.admin.patch(item, {"spec": {"strategy": RECREATE}})
+        self.admin.create(self.scaler_of("chat", 6, least=2))
+        spec = {"maxUnavailable": 1, "selector": {"matchLabels": {"role": "chat"}}}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+        send = functools.partial(self.agent.patch, item, {"spec": image(2)}, media="strategic-merge-patch+json")
+        self.admit(make("AgentTask", self.refused(send, "requires 2"), self.name))
+        self.admin.patch(item, {"spec": {"replicas": 4}}, "/scale")
+        until("it has grown", lambda: self.status(item).get("readyReplicas") == 4)
+        patiently(send)
+        self.note = "one approval was enough"
+
+    def deleted_schedule(self):
+        """The deletion of a CronJob stops its run, whether that has started before the approval or after it."""
+        idle, busy = (self.workload("CronJob", name, 1, 0) for name in ("idle", "busy"))
+        idle["spec"]["schedule"] = "0 0 29 2 *"
+        for item in idle, busy:
+            self.person.create(item)
+        self.refused(lambda: self.agent.delete(idle), "stops any Job that its schedule starts")
+        until("a run has started", lambda: self.status(busy).get("active"))
+        self.refused(lambda: self.agent.delete(busy), "stops its running Job busy-")
+        self.note = "both requests have named the loss"
+
     def outdated_job(self):
         """The room that an outdated approval has reserved must not get the same Job denied."""
         job = self.workload("Job", "train", size=4)

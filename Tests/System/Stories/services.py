@@ -450,6 +450,20 @@ class ServiceStory(RepairStory):
         send = functools.partial(self.agent.delete, service)
         self.approve_late(send, lambda: self.person.create(self.route("production")), "Ingress production")
 
+    def numbered_port(self):
+        """A target port that changes from a name to its number leads where it did."""
+        item, service = self.workload("Deployment", "web", 1, 0), self.serve(role="web")
+        item["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"name": "http", "containerPort": 8080}]
+        service["spec"]["ports"][0]["targetPort"] = "http"
+        for created in item, service:
+            self.person.create(created)
+        until("its pod is ready", lambda: self.ready_pods("web"))
+        for number in 9090, 8080:
+            patch = {"spec": {"ports": [{"port": 80, "targetPort": number}]}}
+            text = self.refusal_of(functools.partial(self.agent.patch, service, patch))
+            require(("redirects port 80" in text) == (number == 9090), f"for port {number}: {text}")
+        self.note = "only another port was a redirect"
+
     def later_reader(self):
         """An approver accepts the loss of a key that nothing uses, and then a person's workload begins to need it."""
         settings = self.person.create(make("ConfigMap", "settings", self.name, data={"old": "1", "other": "1"}))

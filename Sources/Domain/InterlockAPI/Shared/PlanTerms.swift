@@ -32,7 +32,7 @@ package struct PlanTerms: SchemaObject {
     package var isUnlimited: Bool?
     package var isCostUnknown: Bool?
     package var losses: [String] = []
-    package var missingPods: [String: Int] = [:]
+    package var remainingPods: [String: Int] = [:]
     package var surgeGPUs: Int?
     package var drains: [Drain] = []
 
@@ -53,7 +53,7 @@ package struct PlanTerms: SchemaObject {
         .optional("costUnknown", \.isCostUnknown, "True if the cost is unknown."),
         .collection(
             "losses", \.losses, "Changes that lose data or work, each with the type of its effect.", .atomicItems),
-        .collection("missingPods", \.missingPods, "Most ready pods that each disruption budget lacks."),
+        .collection("remainingPods", \.remainingPods, "Fewest ready pods that each breached disruption budget keeps."),
         .optional("surgeGPUs", \.surgeGPUs, "GPUs by which extra pods can exceed a limit."),
         .collection("drains", \.drains, "Busy nodes that the changes drain.", .atomicItems),
     ]

@@ -22,7 +22,7 @@ package struct PlannedEffect: SchemaObject {
     package var otherOutage: OtherOutage?
     package var dependents: [String] = []
     package var affected: [String] = []
-    package var missingPods: Int?
+    package var remainingPods: Int?
 
     package init() {}
 
@@ -35,6 +35,6 @@ package struct PlannedEffect: SchemaObject {
         .optional("otherOutage", \.otherOutage, "Whether a disruption budget, Service or route keeps no ready pod."),
         .collection("dependents", \.dependents, "Objects that are deleted with the target.", .atomicItems),
         .collection("affected", \.affected, "Other objects that it harms.", .atomicItems),
-        .optional("missingPods", \.missingPods, "Ready pods that the affected disruption budget lacks."),
+        .optional("remainingPods", \.remainingPods, "Ready pods that the affected disruption budget keeps."),
     ]
 }

@@ -141,7 +141,7 @@ extension EffectSearch {
             .workLost,
             "\(leaves) \(NumberText.count(max(0, left), "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)",
             otherOutage: left > 0 ? nil : .budget, affected: ["PodDisruptionBudget \(Self.name(of: budget))"],
-            missingPods: needed - max(0, left))
+            remainingPods: max(0, left))
     }
 
     /// The other workloads of a budget can be in a rollout or a scale-down, which goes on whatever the budget says.

@@ -25,6 +25,14 @@ extension EffectSearch {
         let declared: Set<JSONValue> = Set(serving.flatMap(\.targetPorts))
         let used: [Int64] = removed.filter { port in
             let target: JSONValue? = port[1] ?? port[0]
+            // A name and a number can be the same port.
+            if let next = ports(change.after).first(where: { $0[0] == port[0] && $0[2] == port[2] }),
+                serving.allSatisfy({ pod in
+                    pod.number(ofPort: target).map { $0 == pod.number(ofPort: next[1] ?? next[0]) } == true
+                })
+            {
+                return false
+            }
             return declared.contains(target ?? .null)
                 || (target?.stringValue == nil && change.state.removableKeys == nil)
         }.map { $0[0]?.integerValue ?? 0 }
@@ -268,6 +276,12 @@ extension DecodedChange {
 }
 
 extension PodView {
+    /// Nil for a name that it does not have.
+    fileprivate func number(ofPort target: JSONValue?) -> JSONValue? {
+        guard target?.stringValue != nil else { return target }
+        return containerSpecs.flatMap { $0["ports"]?.arrayValue ?? [] }.first { $0["name"] == target }?["containerPort"]
+    }
+
     /// The names and the numbers by which a Service can refer to its ports.
     fileprivate var targetPorts: Set<JSONValue> {
         Set(portNames + containerSpecs.flatMap { $0["ports"]?.arrayValue ?? [] }.compactMap { $0["containerPort"] })

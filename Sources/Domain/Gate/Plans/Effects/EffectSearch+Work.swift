@@ -101,8 +101,14 @@ extension EffectSearch {
     }
 
     /// The deletion of a CronJob takes all its Jobs with it, including those of people.
-    mutating func searchOtherJobs() {
+    mutating func searchJobsOfCronJob() {
         guard let uid = change.targetUID else { return }
+        // A run can start between an approval and its write, so the approver of an idle schedule must read of it too.
+        if !change.runningJobs.isEmpty {
+            add(.workLost, "stops its running Job \(Self.list(change.runningJobs))", isOwnWork: true)
+        } else if change.before?["suspend"] != true {
+            add(.workLost, "stops any Job that its schedule starts in the meantime", isOwnWork: true)
+        }
         let jobs: [JSONValue] = answer(to: .jobs) ?? []
         let others: [JSONValue] = jobs.filter { job in
             !job.isFinishedJob && job.owners.contains { $0.uid == uid }
@@ -187,6 +193,14 @@ extension EffectSearch {
         for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
+    }
+
+    /// The status of an operator's kind may not count any pods, but its deletion stops them as a suspension does.
+    mutating func searchDeletedOperatorKind() {
+        guard isDeletion, change.targetUID != nil, !["", "apps"].contains(change.kind.group), !hasOutage,
+            kinds.shapes(of: change).before?.podSets.contains(where: { $0.count > 0 }) == true
+        else { return }
+        add(.workLost, "stops its pods", isOwnWork: true)
     }
 
     /// A StatefulSet repairs its highest ordinals first, and those are the ones that its autoscaler removes a moment later.

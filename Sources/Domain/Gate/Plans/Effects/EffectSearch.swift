@@ -98,10 +98,11 @@ struct EffectSearch {
             searchService()
         case .pod: searchPod()
         case .job: searchJob()
-        case .cronJob: if isDeletion { searchOtherJobs() } else { searchCronJob() }
+        case .cronJob: if isDeletion { searchJobsOfCronJob() } else { searchCronJob() }
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
+            searchDeletedOperatorKind()
             searchPorts()
             // A grant lets its agent lose its own pods in any way, and otherwise it can only stop them.
             if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 || change.state.grantedUIDs != nil {
@@ -133,7 +134,7 @@ struct EffectSearch {
                 effect.type, effect.text, isOutage: effect.isOutage == true, otherOutage: effect.otherOutage,
                 cause: "\(cause), which ",
                 reachesOthers: other.reachesOthers, dependents: effect.dependents, affected: effect.affected,
-                missingPods: effect.missingPods)
+                remainingPods: effect.remainingPods)
         }
     }
 
@@ -141,14 +142,14 @@ struct EffectSearch {
         _ type: PlannedEffect.Kind, _ text: String, isOwnWork: Bool = false, isOutage: Bool = false,
         otherOutage: PlannedEffect.OtherOutage? = nil, cause: String = "",
         users: [String] = [], reachesOthers: Bool = false, dependents: [String] = [], affected: [String] = [],
-        missingPods: Int? = nil, jobUIDs: [String] = [],
+        remainingPods: Int? = nil, jobUIDs: [String] = [],
         readers: [RelatedObject] = [], peers: [ServicePeer] = []
     ) {
         var effect = PlannedEffect(type, cause + text)
         effect.isOutage = isOutage ? true : nil
         effect.otherOutage = otherOutage
         effect.dependents = PlannedEffect.entries(for: dependents)
-        (effect.affected, effect.missingPods) = (PlannedEffect.entries(for: affected), missingPods)
+        (effect.affected, effect.remainingPods) = (PlannedEffect.entries(for: affected), remainingPods)
         if !found.contains(where: { $0.effect == effect }) {
             found.append(
                 FoundEffect(

@@ -22,7 +22,17 @@ extension GateInput {
         guard changes.count > 1 else { return cause }
         let more = NumberText.count(causing.count - 1, "other change")
         let others = causing.count > 1 ? "; the same impact applies to \(more)" : ""
-        return "\(cause) (\(first.change.kind.noun) \(first.change.target))\(others)"
+        return "\(cause) (\(first.change.kind.noun) \(first.change.target))\(others)\(lostWork(besides: first))"
+    }
+
+    /// A summary has only the cause, so another change must not hide an outage from it.
+    private func lostWork(besides named: DecodedChange) -> String {
+        let losses: [(effect: PlannedEffect, change: DecodedChange)] = changes.filter { !$0.change.isOnlyInRollback }
+            .flatMap { change in change.harms.filter { $0.type == .workLost }.map { ($0, change) } }
+        guard let (effect, decoded) = losses.first(where: { $0.effect.isOutage == true }) ?? losses.first,
+            decoded !== named
+        else { return "" }
+        return "; it also \(effect.text) (\(decoded.change.kind.noun) \(decoded.change.target))"
     }
 }
 

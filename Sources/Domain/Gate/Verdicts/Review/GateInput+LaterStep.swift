@@ -112,7 +112,7 @@ extension GateInput {
         for decoded in changes {
             // A budget that the plan does not name is a new loss.
             let deeper: PlannedEffect? = decoded.harms.first { effect in
-                effect.shortages.contains { $0.value > plan.terms?.missingPods[$0.key] ?? .max }
+                effect.breaches.contains { $0.value < plan.terms?.remainingPods[$0.key] ?? 0 }
             }
             if let deeper { return "the change of \(decoded.title) now \(deeper.text)" }
         }

@@ -117,7 +117,7 @@ public enum PlanDifference {
     private static func harms(_ before: PlanStatus, _ after: PlanStatus) -> [String] {
         guard let old = before.terms, let new = after.terms, old.intent == new.intent else { return [] }
         var parts: [String] = []
-        if old.losses != new.losses || old.missingPods != new.missingPods {
+        if old.losses != new.losses || old.remainingPods != new.remainingPods {
             func sentences(_ plan: PlanStatus, unlike other: PlanStatus, _ word: String) -> [String] {
                 plan.changes.flatMap { change in
                     let known: [PlannedEffect] = other.changes.first { $0.name == change.name }?.effects ?? []

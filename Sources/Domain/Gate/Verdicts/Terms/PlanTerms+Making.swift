@@ -28,7 +28,7 @@ extension PlanTerms {
                     "\(change.name) \($0)"
                 }
             }.withoutRepetition + (verdicts.contains(where: \.isAboutPreemption) ? [Finding.preemptionCode] : [])
-        for effect in plan.changes.flatMap(\.effects) { missingPods.merge(effect.shortages, uniquingKeysWith: max) }
+        for effect in plan.changes.flatMap(\.effects) { remainingPods.merge(effect.breaches, uniquingKeysWith: min) }
         surgeGPUs = surge?.surgeGPUs
         drains = plan.changes.compactMap { change in
             guard let evictions = change.evictions else { return nil }
@@ -63,7 +63,7 @@ extension PlanTerms {
             && increase <= seen.hourlyIncrease ?? .zero && overlap <= seen.hourlyOverlap ?? .zero
             && (isUnlimited != true || seen.isUnlimited == true)
             && (isCostUnknown != true || seen.isCostUnknown == true)
-            && missingPods.allSatisfy { $0.value <= seen.missingPods[$0.key] ?? 0 }
+            && remainingPods.allSatisfy { $0.value >= seen.remainingPods[$0.key] ?? .max }
             && surgeGPUs ?? 0 <= seen.surgeGPUs ?? 0
             && drains.allSatisfy { $0.count <= seen.drain(of: $0.change)?.count ?? 0 }
     }
@@ -112,13 +112,13 @@ extension PlannedEffect {
 
     /// The degrees that concern all the workloads of a disruption budget or a Service.
     var sharedDegrees: [String] {
-        missingPods != nil || otherOutage == .service ? affected + [otherOutage?.rawValue].compactMap(\.self) : []
+        remainingPods != nil || otherOutage == .service ? affected + [otherOutage?.rawValue].compactMap(\.self) : []
     }
 
-    /// As in `PlanTerms.missingPods`.
-    var shortages: [String: Int] {
-        guard let budget = affected.first, let missingPods else { return [:] }
-        return [budget: missingPods]
+    /// As in `PlanTerms.remainingPods`.
+    var breaches: [String: Int] {
+        guard let budget = affected.first, let remainingPods else { return [:] }
+        return [budget: remainingPods]
     }
 }
 
