@@ -103,7 +103,7 @@ METHODS = {
         edited-creation own-run added-deadline double-run suspended-run kept-schedule
         crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap
         earlier-run slow-runs replaced-runs late-run changed-template replaced-run raised-creation
-        created-overlap approved-overlap parallel-runs
+        created-overlap approved-overlap parallel-runs reloaded-task reloaded-runs reloader-options queued-run
     """,
     "rollback": """
         ended-rollback crowded-rollback unleased-rollback surging-rollback nested-rollback blue-green exposing-task
@@ -121,7 +121,7 @@ METHODS = {
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
-        growing-outage deleted-schedule
+        growing-outage deleted-schedule defaulted-container
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation
@@ -129,7 +129,7 @@ METHODS = {
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
-        later-reader numbered-port
+        later-reader numbered-port leader-service
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

@@ -3,6 +3,7 @@
 import functools
 import json
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from api import make, require, run, seconds, timestamp, until
 from rollouts import RECREATE, RolloutStory, image
@@ -324,6 +325,81 @@ class RepairStory(RolloutStory):
         meanwhile()
         (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "check"]
         self.world.kubelets.finish(pod, code=code)
+
+    def reloaded_task(self):
+        """A reloader writes into the containers between the steps of a task, and again before its rollback."""
+        item = self.server("chat", 2, gpus=0)
+
+        def reload(value):
+            container = {"name": "main", "env": [{"name": "STAKATER_APP_CONFIGMAP", "value": value}]}
+            spec = {"template": {"spec": {"containers": [container]}}}
+            self.admin.named("Reloader").patch(item, {"spec": spec}, media=STRATEGIC)
+
+        check = self.workload("Job", "first", size=1, gpus=0)["spec"]
+        wait = {"operation": "Run", "target": {"apiVersion": "batch/v1", "kind": "Job", "name": "first"}, "spec": check}
+
+        def between():
+            until("the first step runs", lambda: self.observer.running(self.name, "first"), 300)
+            reload("1")
+            (pod,) = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "first"]
+            self.world.kubelets.finish(pod)
+
+        with ThreadPoolExecutor() as pool:
+            first = pool.submit(between)
+            task = self.fail_task(wait, change_of(item) | {"spec": image(2)}, meanwhile=lambda: reload("2"))
+            first.result()
+        until("it has ended", lambda: self.status(task)["phase"] in ("RolledBack", "Failed"), 120, every=1)
+        (container,) = self.admin.get(item)["spec"]["template"]["spec"]["containers"]
+        require(container["image"].endswith(":1"), self.status(task)["message"])
+        self.note = "the task has written the image, and taken it back"
+
+    def reloaded_runs(self):
+        """Reloader replaces a Job, and starts a run of a CronJob."""
+        job, schedule = self.workload("Job", "train", 1, 0), self.workload("CronJob", "nightly", 1, 4)
+        schedule["spec"]["schedule"] = "0 3 29 2 *"
+        for item, words in (job, "stops its unfinished work"), (schedule, "starts GPUs that this plan does not count"):
+            name = item["metadata"]["name"]
+            item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = name
+            self.admin.create(item)
+            settings = self.admin.create(make("ConfigMap", name, self.name, data={"a": "1"}))
+            self.refused(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}), words)
+        self.note = "both writes have waited"
+
+    def reloader_options(self):
+        """Only the annotations with which Reloader or Wave restarts a workload make a write wait."""
+        prefix, wave = "reloader.stakater.com/", {"wave.pusher.com/update-on-config-change": "true"}
+        automatic, search = {prefix + "auto": "true"}, {prefix + "search": "true"}
+        cases = {
+            "matched": (search, {prefix + "match": "true"}, True),
+            "extra": (wave | {"wave.pusher.com/extra-configmaps": f"{self.name}/extra"}, {}, True),
+            "unmatched": (search, {}, False),
+            "ignored": (automatic, {prefix + "ignore": "true"}, False),
+            "excluded": (automatic | {f"configmaps.exclude.{prefix}reload": "excluded"}, {}, False),
+        }
+        for name, (of_workload, of_settings, waits) in cases.items():
+            settings = make("ConfigMap", name, self.name, {"annotations": of_settings}, data={"a": "1"})
+            self.admin.create(settings)
+            item = self.workload("Deployment", name, 1, 0)
+            item["metadata"]["annotations"], item["spec"]["strategy"] = of_workload, RECREATE
+            if name != "extra":
+                item["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": name}}]
+            self.admin.create(item)
+            until(f"{name} is ready", lambda item=item: self.status(item).get("readyReplicas"))
+            text = self.refusal_of(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}))
+            require("lets a reloader restart" in text if waits else not text, f"{name}: {text or 'it has passed'}")
+        self.note = "only the restarts have waited"
+
+    def queued_run(self):
+        """Kueue labels a Job for the queue named default, which leaves it a run of its CronJob."""
+        spec = self.exclusive_job()
+
+        def run_in(queue):
+            labels = {"kueue.x-k8s.io/queue-name": queue}
+            self.agent.create(make("Job", queue, self.name, {"labels": labels}, spec=spec | {"suspend": True}))
+
+        self.refused(lambda: run_in("urgent"), "requires approval")
+        patiently(lambda: run_in("default"))
+        self.note = "the run has needed no person"
 
     def exclusive_job(self):
         """Creates a CronJob that forbids overlaps. Returns its template, which only `Repair` lets an agent run."""

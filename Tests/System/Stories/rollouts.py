@@ -391,6 +391,18 @@ class RolloutStory(Team):
         patiently(send)
         self.note = "the deeper breach has needed an approval"
 
+    def defaulted_container(self):
+        """A LimitRange gives a second container a GPU, which counts once."""
+        defaults = [{"type": "Container", "default": {"nvidia.com/gpu": "1"}}]
+        self.admin.create(make("LimitRange", "defaults", self.name, spec={"limits": defaults}))
+        item = self.workload("Deployment", "chat", 2)
+        item["spec"]["template"]["spec"]["containers"].append({"name": "log", "image": "example.com/log:1"})
+        self.admin.create(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        self.await_gpus(5)
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 4}}), "9 GPUs")
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+
     def growing_outage(self):
         """Whoever has accepted that no pod is left is not asked again because the budget has grown with its workload."""
         item = self.server("chat", 3, gpus=0)

@@ -450,6 +450,30 @@ class ServiceStory(RepairStory):
         send = functools.partial(self.agent.delete, service)
         self.approve_late(send, lambda: self.person.create(self.route("production")), "Ingress production")
 
+    def leader_service(self):
+        """A Service selects one pod of several, by its name or by a label that it has got at run time."""
+        named, led = (self.server(name, 3, kind="StatefulSet", gpus=0) for name in ("named", "led"))
+        web = self.server("web", 2, gpus=0)
+        selectors = {"named": {"statefulset.kubernetes.io/pod-name": "named-2"}}
+        for role in "led", "web":
+            leader = make("Pod", min(self.ready_pods(role)), self.name)
+            self.admin.patch(leader, {"metadata": {"labels": {"leader": "true"}}})
+            selectors[role] = {"role": role, "leader": "true"}
+        for name, selector in selectors.items():
+            self.person.create(self.serve(**selector) | {"metadata": {"name": name, "namespace": self.name}})
+        for name, send in [
+            ("named", lambda: self.agent.patch(named, {"spec": {"replicas": 2}})),
+            ("named", lambda: self.agent.delete(make("Pod", "named-2", self.name))),
+            ("led", lambda: self.agent.delete(make("Pod", "led-0", self.name))),
+            ("led", lambda: self.set_image(self.agent, led, 2)),
+            ("web", lambda: self.set_image(self.agent, web, 2)),
+            ("web", lambda: self.agent.patch(web, {"spec": {"replicas": 1}})),
+        ]:
+            self.refused(send, f"can leave Service {name} without a ready pod")
+        patiently(lambda: self.agent.delete(make("Pod", "named-1", self.name)))
+        patiently(lambda: self.agent.patch(led, {"spec": {"replicas": 2}}))
+        self.note = "only the writes that spare the selected pod have passed"
+
     def numbered_port(self):
         """A target port that changes from a name to its number leads where it did."""
         item, service = self.workload("Deployment", "web", 1, 0), self.serve(role="web")

@@ -49,9 +49,11 @@ extension GuardedSnapshot {
         unavailable = []
     }
 
-    /// `specDigest` in the form that an admission has stored, which for a Service depends on the version that stored it.
+    /// `specDigest` in the form that an admission has stored, which depends on the version that stored it.
     package func digest(for admitted: AdmittedTarget) -> String {
-        admitted.kind == .service ? admitted.digest(of: spec) : specDigest
+        guard !admitted.kind.isOwn, admitted.spec != nil else { return specDigest }
+        let stored: String = admitted.digest(of: spec)
+        return [admitted.after, admitted.earlierDigest].contains(stored) ? stored : specDigest
     }
 
     /// Removes the values that a dry run generates for a change, because they would differ in each plan.

@@ -300,7 +300,11 @@ struct EffectTests {
         #expect(try Self.world([named, Self.pod("a")]).decide(write) == .allow)
         let corrected = ObjectWrite(from: named, to: Self.service)
         #expect(try Self.world([Self.pod("a")]).decide(corrected) == .allow)
-        try expect(corrected, among: [serving], says: "redirects port 80 of a Service with 1 ready pod")
+        #expect(try Self.world([serving]).decide(corrected) == .allow)
+        let other = Self.service.merging(patch: ["spec": ["ports": [["port": 80, "targetPort": 81]]]])
+        try expect(
+            ObjectWrite(from: named, to: other), among: [serving],
+            says: "redirects port 80 of a Service with 1 ready pod")
     }
 
     @Test("a new workload passes without access, within the ceilings, and with labels that nothing selects")

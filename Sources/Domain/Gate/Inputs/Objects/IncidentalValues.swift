@@ -91,7 +91,7 @@ enum IncidentalValues {
     }
 
     /// Reloader and Wave restart pods by writing a digest of their configuration into an annotation or a variable.
-    private static func withoutReloads(_ template: JSONValue) -> JSONValue {
+    static func withoutReloads(_ template: JSONValue) -> JSONValue {
         var template: JSONValue = template
         for key in ["reloader.stakater.com/last-reloaded-from", "wave.pusher.com/config-hash"] {
             template["metadata"]?["annotations"]?[key] = nil

@@ -30,7 +30,10 @@ extension WorkloadChange {
         guard present.place != nil else { return (0, max(0, new - old), max(0, new - old), 0) }
         // The estimates give the difference. The pods give the level: they can be more than the definition knows, or
         // run on cheaper nodes than it has to assume.
-        var level = present.whole.value(of: measure) - min(estimated, present.estimate?.value(of: measure) ?? estimated)
+        var cached: Int128 = present.estimate?.value(of: measure) ?? estimated
+        // The estimate of the cache lacks the defaults of a LimitRange, which the pods and the change's estimate both have.
+        if change.state.containerDefaults.hasDevices { cached = max(cached, present.whole.value(of: measure)) }
+        var level = present.whole.value(of: measure) - min(estimated, cached)
         if let surplusPods, level > 0 {
             // Only the limits on GPUs count the slow ones as a surge instead.
             let count = Int128(surplusPods.count - (measure == .count(.gpus) ? 0 : surplusPods.slow))

@@ -36,6 +36,7 @@ extension EffectSearch {
         if let text = outage(in: loss) {
             add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
+        searchPartialServices(in: loss)
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         // A pod can also have got a label at run time, which its replacement lacks.
         let isRelabeled: Bool =

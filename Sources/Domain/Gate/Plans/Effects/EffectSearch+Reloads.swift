@@ -4,11 +4,6 @@ import JSON
 import KubeCore
 
 extension EffectSearch {
-    /// With one of these, Reloader or Wave restarts a workload when a ConfigMap or a Secret that it uses changes.
-    fileprivate static let automaticReloads: [String] = [
-        "reloader.stakater.com/auto", "reloader.stakater.com/search", "wave.pusher.com/update-on-config-change",
-    ]
-
     fileprivate static let reloadedKinds: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
 
     /// Stands for a reloader's change of a spec.
@@ -18,6 +13,7 @@ extension EffectSearch {
     mutating func searchReloads() {
         guard change.mayCauseReloads else { return }
         for kind in Self.reloadedKinds { _ = answer(to: .all(kind)) }
+        searchReloadedRuns()
         for var restart in change.reloads {
             // They can matter beside a concurrent write, which becomes known only after the neighbors were read.
             _ = answer(to: .budgets)
@@ -32,6 +28,30 @@ extension EffectSearch {
             searchWorkload(in: restart, causedBy: cause)
         }
     }
+
+    /// Reloader deletes a Job and creates it again, and it starts a run of a CronJob whatever its concurrency policy.
+    private mutating func searchReloadedRuns() {
+        for kind in [TargetKind.job, .cronJob] {
+            for object in answer(to: .all(kind)) ?? []
+            where object[path: "spec", "suspend"] != true && change.isReloaded(object, byWave: false) {
+                let title: String = "\(kind.name) \(Self.name(of: object))"
+                let cause: String = "lets a reloader run \(Self.list([title])) again, which "
+                let isExclusive: Bool = object[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow"
+                if kind == .job, !object.isFinishedJob {
+                    add(.workLost, "stops its unfinished work", cause: cause, reachesOthers: true, affected: [title])
+                } else if isExclusive, object[path: "status", "active"]?.arrayValue?.isEmpty == false {
+                    add(
+                        .workLost, "overlaps with an unfinished run", cause: cause, reachesOthers: true,
+                        affected: [title])
+                }
+                if kind == .cronJob || object.isFinishedJob,
+                    !PodDevices(pod: PodView.template(in: object["spec"]).spec).isEmpty
+                {
+                    add(.unknown, "starts GPUs that this plan does not count", cause: cause)
+                }
+            }
+        }
+    }
 }
 
 extension TargetChange {
@@ -44,7 +64,7 @@ extension TargetChange {
     var reloads: [TargetChange] {
         guard mayCauseReloads else { return [] }
         return EffectSearch.reloadedKinds.flatMap { kind -> [TargetChange] in
-            state.neighbors.objects(of: kind).filter(isReloaded).map { workload in
+            state.neighbors.objects(of: kind).filter { isReloaded($0) }.map { workload in
                 var restart: TargetChange = TargetChange(
                     name: name, kind: kind, target: EffectSearch.name(of: workload),
                     targetUID: workload[path: "metadata", "uid"]?.stringValue, before: workload["spec"],
@@ -55,20 +75,36 @@ extension TargetChange {
         }
     }
 
-    private func isReloaded(_ workload: JSONValue) -> Bool {
-        let template: JSONValue? = workload[path: "spec", "template"]
-        // Reloader also has annotations for each of the two kinds. With `reload`, the pods need not use the object.
-        let prefix: String = "\(kind.name.lowercased()).reloader.stakater.com/"
-        func used() -> [String] {
-            kind == .secret ? EffectSearch.secrets(in: template) : EffectSearch.configMaps(in: template)
+    /// - Parameter byWave: false for a kind that only Reloader supports.
+    fileprivate func isReloaded(_ workload: JSONValue, byWave: Bool = true) -> Bool {
+        let template: JSONValue = PodView.template(in: workload["spec"]).object
+        func isUsed() -> Bool {
+            (kind == .secret ? EffectSearch.secrets(in: template) : EffectSearch.configMaps(in: template)).contains(
+                target)
         }
+        let noun: String = kind.name.lowercased()
+        let versions: [[String: String]] = [state.annotations, state.annotationsBefore ?? state.annotations]
         return [workload, template].contains { object in
-            let annotations: [String: String] = (object?[path: "metadata", "annotations"]).texts
-            let isAutomatic: Bool = (EffectSearch.automaticReloads + [prefix + "auto"]).contains {
-                ["true", "t", "1"].contains(annotations[$0]?.lowercased())
+            let annotations: [String: String] = object[path: "metadata", "annotations"].texts
+            func isSet(_ key: String) -> Bool { ["true", "t", "1"].contains(annotations[key]?.lowercased()) }
+            func entries(_ key: String) -> [Substring] { annotations[key]?.split { $0 == "," || $0 == " " } ?? [] }
+            if byWave, isSet("wave.pusher.com/update-on-config-change"),
+                isUsed()
+                    || entries("wave.pusher.com/extra-\(noun)s").contains(where: {
+                        $0.split(separator: "/").last == target[...]
+                    })
+            {
+                return true
             }
-            let listed: [Substring] = annotations[prefix + "reload"]?.split { $0 == "," || $0 == " " } ?? []
-            return (isAutomatic && used().contains(target)) || listed.contains(where: isNamed)
+            guard !versions.allSatisfy({ $0["reloader.stakater.com/ignore"] == "true" }),
+                !entries("\(noun)s.exclude.reloader.stakater.com/reload").contains(target[...])
+            else { return false }
+            let isMatch: Bool = versions.contains { $0["reloader.stakater.com/match"] != nil }
+            let isAutomatic: Bool =
+                isSet("reloader.stakater.com/auto") || isSet("\(noun).reloader.stakater.com/auto")
+                || (isMatch && isSet("reloader.stakater.com/search"))
+            // With `reload`, the pods need not use the object.
+            return (isAutomatic && isUsed()) || entries("\(noun).reloader.stakater.com/reload").contains(where: isNamed)
         }
     }
 

@@ -64,8 +64,13 @@ extension EffectSearch {
         let sources: [JSONValue?] = [
             cronJob[path: "spec", "jobTemplate"], PodView.template(in: cronJob["spec"]).object,
         ]
+        let hasQueue: Bool = sources[0]?[path: "metadata", "labels", Queues.label] != nil
         return (change.direct?.otherFields ?? []).allSatisfy { field in
-            UnderstoodFields.isStartOfCronJob(field, decoded) || field.path == PlannedLease.annotationPath
+            // Kueue puts every Job without a queue into the one named `default`.
+            if !hasQueue, FieldPath(field.path).steps == ["metadata", "labels", Queues.label], field.to == "default" {
+                return true
+            }
+            return UnderstoodFields.isStartOfCronJob(field, decoded) || field.path == PlannedLease.annotationPath
                 || sources.contains { source in FieldPath(field.path).steps.reduce(source) { $0?[$1] } == field.to }
         }
     }

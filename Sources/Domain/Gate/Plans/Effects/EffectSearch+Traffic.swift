@@ -202,7 +202,7 @@ extension EffectSearch {
 
 extension [String: String] {
     /// As the selector of a Service, which selects nothing if it is empty.
-    fileprivate func selects(_ labels: [String: String]) -> Bool {
+    func selects(_ labels: [String: String]) -> Bool {
         !isEmpty && allSatisfy { labels[$0.key] == $0.value }
     }
 }

@@ -173,11 +173,12 @@ extension EffectSearch {
         return found.isEmpty ? LivePods(ready: ready, of: change) : LivePods(found, revisions(), of: change)
     }
 
-    /// Whether a budget can select pods that the change stops by a label that their template lacks, such as that of a leader.
+    /// Whether a budget or a Service can select pods that the change stops by a label that their template lacks, such as that of a leader.
     private mutating func mayHaveSelectedPods() -> Bool {
         guard isDeletion || firstStoppedOrdinal != nil, change.targetUID != nil else { return false }
         let labels: [String: String] = PodView.template(in: change.before).labels
-        return (answer(to: .budgets) ?? []).contains { !$0[path: "spec", "selector"].selects(labels) }
+        let budgets: [JSONValue] = answer(to: .budgets) ?? []
+        return !partialServices().isEmpty || budgets.contains { !$0[path: "spec", "selector"].selects(labels) }
     }
 
     mutating func revisions() -> WorkloadRevisions {

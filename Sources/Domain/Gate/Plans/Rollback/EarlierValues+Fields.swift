@@ -4,7 +4,7 @@ import JSON
 extension AdmittedTarget {
     /// The digest of the fields that the change sets, as it is compared with the stored ones.
     package func digest(of content: JSONValue) -> String {
-        // Version 0.4.0 stored digests that include the allocated node ports.
+        // Version 0.4.0 stored digests that include the allocated node ports, and what a reloader has written.
         let whole: String = ContentDigest.sha256(
             .object(EarlierValues.values(of: spec ?? [:], in: content.objectValue ?? [:])))
         return [after, earlierDigest].contains(whole)
@@ -45,7 +45,13 @@ extension EarlierValues {
 
     /// The digest of those values, which is the same for a write and its dry run.
     package static func digest(of change: JSONObject, in spec: JSONValue, kind: TargetKind) -> String {
-        let spec: JSONValue = WrittenContent.withoutNodePorts(spec, of: kind, otherThanIn: [.object(change)])
+        var spec: JSONValue = WrittenContent.withoutNodePorts(spec, of: kind, otherThanIn: [.object(change)])
+        // The list of containers counts as one value, and a reloader writes into it, often in response to another step of the task.
+        if IncidentalValues.occur(in: kind), let template = change["template"],
+            IncidentalValues.withoutReloads(template) == template
+        {
+            spec["template"] = spec["template"].map(IncidentalValues.withoutReloads)
+        }
         return ContentDigest.sha256(.object(values(of: change, in: spec.objectValue ?? [:])))
     }
 

@@ -78,7 +78,7 @@ enum StepMachine {
                 ? .fail("\(title) was deleted and created again before it was ready")
                 : .replan("\(title) was deleted and created again after the plan was made")
         }
-        if live.specDigest == admitted.after {
+        if live.digest(for: admitted) == admitted.after {
             if live.isSettled { return .done }
             if live.metadata.isBeingDeleted { return .fail("\(title) is being deleted") }
             if live.isRolledBack { return .fail("\(title): \(live.ready?.message ?? "")") }
