@@ -67,6 +67,27 @@ class OperatorStory(GrantStory):
         self.refused(lambda: self.agent.delete(training), "stops its pods")
         self.note = "the request has named the loss"
 
+    def served_head(self):
+        """The operator's Service is a part of the workload, but that of a person keeps the agent from stopping it."""
+        self.begin(gpus=4)
+        selector = {"ray.io/node-type": "head"}
+        for name in "unused", "used":
+            cluster = self.passes(self.training("RayCluster", name))
+            head = self.workload("Pod", name, 1, 0)
+            head["metadata"]["labels"] |= selector | {"ray.io/cluster": name}
+            self.part_of(cluster, head)
+            until("the head is ready", lambda name=name: self.ready_pods(name))
+            self.pass_second()
+            spec = {"selector": selector | {"ray.io/cluster": name}, "ports": [{"port": 80}]}
+            self.part_of(cluster, make("Service", name, self.name, spec=spec))
+        self.person.create(make("Service", "chat", self.name, spec=spec))
+        stop = {"spec": {"suspend": True}}
+        self.refused(lambda: self.agent.delete(cluster), "leaves Service chat")
+        self.refused(lambda: self.agent.patch(cluster, stop), "leaves Service chat")
+        unused = make("RayCluster", "unused", self.name)
+        patiently(lambda: self.agent.patch(unused, stop))
+        self.note = "only the cluster that somebody uses has waited"
+
     def kept_workers(self):
         """An operator leaves running pods as they are, so a smaller spec frees no room."""
         self.begin(gpus=5)

@@ -89,7 +89,9 @@ METHODS = {
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
         owners-replicas new-autoscaler lost-ends owned-volume
     """,
-    "operator": "taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training",
+    "operator": """
+        taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training served-head
+    """,
     "pool": "moved-job earlier-lease",
     "preemption": """
         preempting-pods cordoned-room taken-memory terminating-room filled-node default-class cpu-preemption
@@ -104,6 +106,7 @@ METHODS = {
         crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap
         earlier-run slow-runs replaced-runs late-run changed-template replaced-run raised-creation
         created-overlap approved-overlap parallel-runs reloaded-task reloaded-runs reloader-options queued-run
+        reloaded-defaults
     """,
     "rollback": """
         ended-rollback crowded-rollback unleased-rollback surging-rollback nested-rollback blue-green exposing-task
@@ -129,7 +132,7 @@ METHODS = {
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
-        later-reader numbered-port leader-service
+        later-reader numbered-port leader-service own-leader later-leader promoted-replica partial-pair
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

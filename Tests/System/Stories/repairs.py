@@ -10,6 +10,7 @@ from rollouts import RECREATE, RolloutStory, image
 from team import patiently
 
 STRATEGIC = "strategic-merge-patch+json"
+UNCOUNTED = "starts GPUs that this plan does not count"
 
 
 def change_of(item):
@@ -356,14 +357,38 @@ class RepairStory(RolloutStory):
     def reloaded_runs(self):
         """Reloader replaces a Job, and starts a run of a CronJob."""
         job, schedule = self.workload("Job", "train", 1, 0), self.workload("CronJob", "nightly", 1, 4)
-        schedule["spec"]["schedule"] = "0 3 29 2 *"
-        for item, words in (job, "stops its unfinished work"), (schedule, "starts GPUs that this plan does not count"):
+        suspended, exclusive = self.workload("CronJob", "manual", 1, 4), self.workload("CronJob", "report", 1, 0)
+        suspended["spec"]["suspend"] = True
+        for item in schedule, exclusive:
+            item["spec"]["schedule"] = "0 3 29 2 *"
+        self.admin.create(make("Job", "by-hand", self.name, spec=exclusive["spec"]["jobTemplate"]["spec"]))
+        for item, words in [
+            (job, "stops its unfinished work"),
+            (schedule, UNCOUNTED),
+            (suspended, UNCOUNTED),
+            (exclusive, "overlaps with an unfinished run"),
+        ]:
             name = item["metadata"]["name"]
             item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = name
             self.admin.create(item)
             settings = self.admin.create(make("ConfigMap", name, self.name, data={"a": "1"}))
             self.refused(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}), words)
-        self.note = "both writes have waited"
+        self.note = "all writes have waited"
+
+    def reloaded_defaults(self):
+        """The pods that a reloader starts get the GPUs of a LimitRange."""
+        items = {"older": self.server("older", 2, gpus=0)}
+        defaults = [{"type": "Container", "default": {"nvidia.com/gpu": "2"}}]
+        self.admin.create(make("LimitRange", "defaults", self.name, spec={"limits": defaults}))
+        items |= {"newer": self.server("newer", 3, gpus=0), "nightly": self.workload("CronJob", "nightly", 1, 0)}
+        items["nightly"]["spec"]["suspend"] = True
+        self.admin.create(items["nightly"])
+        self.await_gpus(7)
+        for name, words in ("older", UNCOUNTED), ("newer", "can exceed the limit of 7"), ("nightly", UNCOUNTED):
+            annotations = {"configmap.reloader.stakater.com/reload": name}
+            self.admin.patch(items[name], {"metadata": {"annotations": annotations}})
+            settings = self.admin.create(make("ConfigMap", name, self.name, data={"a": "1"}))
+            self.refused(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}), words)
 
     def reloader_options(self):
         """Only the annotations with which Reloader or Wave restarts a workload make a write wait."""

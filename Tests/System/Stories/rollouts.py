@@ -404,7 +404,7 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
 
     def growing_outage(self):
-        """Whoever has accepted that no pod is left is not asked again because the budget has grown with its workload."""
+        """Whoever has accepted that no pod is left is not asked again when the budget grows with its workload."""
         item = self.server("chat", 3, gpus=0)
         self.admin.patch(item, {"spec": {"strategy": RECREATE}})
         self.admin.create(self.scaler_of("chat", 6, least=2))

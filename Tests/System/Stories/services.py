@@ -474,6 +474,48 @@ class ServiceStory(RepairStory):
         patiently(lambda: self.agent.patch(led, {"spec": {"replicas": 2}}))
         self.note = "only the writes that spare the selected pod have passed"
 
+    def own_leader(self):
+        """A person's Service selects one pod of an agent's workload, so the agent may no longer stop them all."""
+        item = self.workload("StatefulSet", "db", 2, 0)
+        patiently(lambda: self.agent.create(item))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        self.pass_second()
+        self.person.create(self.serve(**{"statefulset.kubernetes.io/pod-name": "db-0"}))
+        self.refused(lambda: self.agent.delete(item), "leaves Service chat")
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 0}}), "leaves Service chat")
+        self.note = "both writes have waited"
+
+    def later_leader(self):
+        item = self.server("db", 2, kind="StatefulSet", gpus=0)
+        send = functools.partial(self.agent.patch, item, {"spec": {"replicas": 0}})
+        self.admit(make("AgentTask", self.refused(send, "requires approval"), self.name))
+        self.person.create(self.serve(**{"statefulset.kubernetes.io/pod-name": "db-0"}))
+        self.refused(send, "leaves Service chat")
+        self.note = "the later Service has needed an approval"
+
+    def promoted_replica(self):
+        """The label of a leader replaces a value of the template."""
+        item = self.workload("StatefulSet", "db", 3, 0)
+        item["spec"]["template"]["metadata"]["labels"] = {"role": "db", "part": "replica"}
+        self.admin.create(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.admin.patch(make("Pod", "db-2", self.name), {"metadata": {"labels": {"part": "leader"}}})
+        self.person.create(self.serve(part="leader"))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}), "can leave Service chat")
+        self.note = "the scale-down has waited"
+
+    def partial_pair(self):
+        """Two steps of a task each remove one of the two pods of a Service."""
+        items = [self.server(name, 2, kind="StatefulSet", gpus=0) for name in "ab"]
+        for name in "ab":
+            self.admin.patch(make("Pod", f"{name}-1", self.name), {"metadata": {"labels": {"active": "true"}}})
+        self.person.create(self.serve(active="true"))
+        changes = [change_of(item) | {"name": item["metadata"]["name"], "spec": {"replicas": 1}} for item in items]
+        task = self.submit("shrink", changes=changes)
+        plan = until("it has a plan", lambda: self.status(task).get("plan"))
+        require("can leave Service chat" in str(plan), plan["changes"])
+        self.note = "the plan has named the outage"
+
     def numbered_port(self):
         """A target port that changes from a name to its number leads where it did."""
         item, service = self.workload("Deployment", "web", 1, 0), self.serve(role="web")

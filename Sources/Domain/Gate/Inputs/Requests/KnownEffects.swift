@@ -42,15 +42,6 @@ struct EmptiedService: Sendable, Hashable {
         guard !isShared, let start, let pointedAt else { return true }
         return start < pointedAt
     }
-
-    var effect: PlannedEffect {
-        let titles: [String] = routes.map(\.title)
-        let rest: String = titles.isEmpty ? "" : ", and with it \(EffectSearch.list(titles))"
-        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod\(rest)")
-        effect.affected = PlannedEffect.entries(for: ["Service \(name)"] + titles)
-        effect.otherOutage = .service
-        return effect
-    }
 }
 
 /// A workload, an autoscaler or a route beside the target. One that an operator or a CronJob has made stands for its owner.

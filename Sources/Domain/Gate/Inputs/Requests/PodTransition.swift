@@ -69,7 +69,12 @@ package struct PodTransition: Sendable, Hashable {
         let own: [PodView] = pods.filter {
             $0.isServing && (uid == nil ? $0.workload ?? ("", "") == (kind, name) : $0.uid == uid)
         }
-        let stopped = Set(own.sorted { rank($0) < rank($1) }.dropFirst(min(remaining, own.count)).map(\.name))
+        var stopped = Set(own.sorted { rank($0) < rank($1) }.dropFirst(min(remaining, own.count)).map(\.name))
+        // The list can have only some pods of the workload, so their number does not tell which ordinals go.
+        if kind == "StatefulSet", let replicas = spec?["replicas"].podCount {
+            let first: Int = spec?[path: "ordinals", "start"].podCount ?? 0
+            stopped.formUnion(own.filter { $0.ordinal >= first + replicas }.map(\.name))
+        }
         return pods.map {
             stopped.contains($0.name) ? PodView($0.object.merging(patch: ["status": ["conditions": []]])) : $0
         }

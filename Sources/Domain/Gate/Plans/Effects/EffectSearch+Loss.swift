@@ -180,9 +180,11 @@ extension EffectSearch {
             return pod.workload.map { $0.kind == "Job" && change.runningJobs.contains($0.name) } == true
         }
         if change.adoptionQuery != nil { return change.after?["selector"].selects(pod.labels) == true }
-        // The owners of an operator's pods are unknown, so they are recognized by the labels of its template.
+        // An operator can put further owners in between, so its pods are also recognized by the labels of its template.
         guard change.revisionQuery != nil else {
-            return PodView.template(in: change.before).labels.allSatisfy { pod.label($0.key) == $0.value }
+            if let uid = change.targetUID, pod.controller?.uid == uid { return true }
+            let labels: [String: String] = PodView.template(in: change.before).labels
+            return (!labels.isEmpty || !change.isOfOperator) && labels.allSatisfy { pod.label($0.key) == $0.value }
         }
         return pod.workload ?? ("", "") == (change.kind.name, change.target)
     }

@@ -21,15 +21,25 @@ extension EffectSearch {
         }
     }
 
-    /// Those whose selectors require a label that the target's template lacks. The template of a pod is unknown, so any can be one.
+    /// Those that do not select the target's template, but can select one of its pods. No pod contradicts the selector of its workload.
     mutating func partialServices() -> [(name: String, selector: [String: String])] {
         let labels: [String: String] = PodView.template(in: change.before).labels
+        let fixed: [String: String] = change.before?[path: "selector", "matchLabels"].texts ?? [:]
         return (answer(to: .services) ?? []).compactMap { service in
             let selector: [String: String] = service[path: "spec", "selector"].texts
             let isPartial: Bool =
-                selector.keys.contains { labels[$0] == nil }
-                && selector.allSatisfy { [nil, $0.value].contains(labels[$0.key]) }
+                !selector.isEmpty && !selector.selects(labels)
+                && selector.allSatisfy { [nil, $0.value].contains(fixed[$0.key]) }
             return isPartial ? (Self.name(of: service), selector) : nil
         }
+    }
+
+    /// The labels by which a Service can select the target's pods.
+    mutating func labelsOfPods() -> [[String: String]] {
+        guard change.kind != .pod else { return [change.labels] }
+        let template: [String: String] = PodView.template(in: change.before).labels
+        guard !partialServices().isEmpty else { return [template] }
+        let listed: [PodView] = pods(labelled: change.before?[path: "selector", "matchLabels"].texts ?? [:])
+        return [template] + listed.filter { $0.isServing && isOfTarget($0) }.map(\.labels)
     }
 }

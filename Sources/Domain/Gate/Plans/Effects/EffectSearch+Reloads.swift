@@ -6,6 +6,8 @@ import KubeCore
 extension EffectSearch {
     fileprivate static let reloadedKinds: [TargetKind] = [.deployment, .statefulSet, .daemonSet]
 
+    private static let uncounted: String = "starts GPUs that this plan does not count"
+
     /// Stands for a reloader's change of a spec.
     static let reload: JSONValue = ["template": ["metadata": ["annotations": ["reloaded": "(now)"]]]]
 
@@ -18,6 +20,7 @@ extension EffectSearch {
             // They can matter beside a concurrent write, which becomes known only after the neighbors were read.
             _ = answer(to: .budgets)
             let cause: String = "lets a reloader restart \(restart.kind.name) \(Self.list([restart.target]))"
+            searchUncountedGPUs(of: restart, causedBy: cause)
             let earlier: Int = found.count
             searchWorkload(in: restart, causedBy: cause)
             // The reloader can act before that write is stored, or after it.
@@ -29,28 +32,42 @@ extension EffectSearch {
         }
     }
 
-    /// Reloader deletes a Job and creates it again, and it starts a run of a CronJob whatever its concurrency policy.
-    private mutating func searchReloadedRuns() {
-        for kind in [TargetKind.job, .cronJob] {
-            for object in answer(to: .all(kind)) ?? []
-            where object[path: "spec", "suspend"] != true && change.isReloaded(object, byWave: false) {
-                let title: String = "\(kind.name) \(Self.name(of: object))"
-                let cause: String = "lets a reloader run \(Self.list([title])) again, which "
-                let isExclusive: Bool = object[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow"
-                if kind == .job, !object.isFinishedJob {
-                    add(.workLost, "stops its unfinished work", cause: cause, reachesOthers: true, affected: [title])
-                } else if isExclusive, object[path: "status", "active"]?.arrayValue?.isEmpty == false {
-                    add(
-                        .workLost, "overlaps with an unfinished run", cause: cause, reachesOthers: true,
-                        affected: [title])
-                }
-                if kind == .cronJob || object.isFinishedJob,
-                    !PodDevices(pod: PodView.template(in: object["spec"]).spec).isEmpty
-                {
-                    add(.unknown, "starts GPUs that this plan does not count", cause: cause)
-                }
-            }
+    /// Limits count the extra pods of a restart, but neither their claims nor a default that only the new pods get.
+    private mutating func searchUncountedGPUs(of restart: TargetChange, causedBy cause: String) {
+        if containerDefaults().hasDevices, let query = restart.replaceablePods { _ = answer(to: query) }
+        let hasClaims: Bool = !PodDevices(pod: PodView.template(in: restart.after).spec).claims.isEmpty
+        if restart.state.containerDefaults.isNew || hasClaims {
+            add(.unknown, Self.uncounted, cause: "\(cause), which ")
         }
+    }
+
+    /// Reloader deletes a Job and creates it again. It starts a run of a CronJob whatever its concurrency policy, and version 1 also
+    /// does so for a suspended one.
+    private mutating func searchReloadedRuns() {
+        let jobs: [JSONValue] = answer(to: .jobs) ?? []
+        let all: [(kind: TargetKind, object: JSONValue)] =
+            jobs.filter { $0[path: "spec", "suspend"] != true }.map { (.job, $0) }
+            + (answer(to: .cronJobs) ?? []).map { (.cronJob, $0) }
+        for (kind, object) in all where change.isReloaded(object, byWave: false) {
+            // The runs of a schedule come and go, so their CronJob stands for them.
+            let id: WorkloadID = RelatedObject(object, of: kind).id
+            let title: String = "\(id.kind.name) \(id.name)"
+            let cause: String = "lets a reloader run \(Self.list([title])) again, which "
+            let isExclusive: Bool = object[path: "spec", "concurrencyPolicy"] ?? "Allow" != "Allow"
+            if kind == .job, !object.isFinishedJob {
+                add(.workLost, "stops its unfinished work", cause: cause, reachesOthers: true, affected: [title])
+                continue
+            }
+            if isExclusive, Self.runs(of: object, among: jobs).contains(where: { !$0.isFinishedJob }) {
+                add(.workLost, "overlaps with an unfinished run", cause: cause, reachesOthers: true, affected: [title])
+            }
+            let pod: JSONValue = containerDefaults().added(to: PodView.template(in: object["spec"]).spec)
+            if !PodDevices(pod: pod).isEmpty { add(.unknown, Self.uncounted, cause: cause) }
+        }
+    }
+
+    private mutating func containerDefaults() -> ContainerDefaults {
+        ContainerDefaults(of: answer(to: .all(ContainerDefaults.source)) ?? [])
     }
 }
 
@@ -70,6 +87,11 @@ extension TargetChange {
                     targetUID: workload[path: "metadata", "uid"]?.stringValue, before: workload["spec"],
                     after: workload["spec"]?.merging(patch: EffectSearch.reload))
                 (restart.state, restart.labels) = (WorkloadState(of: workload), PodView(workload).labels)
+                restart.state.containerDefaults = ContainerDefaults(
+                    of: state.neighbors.objects(of: ContainerDefaults.source))
+                if let query = restart.replaceablePods, case .found(let pods)? = state.neighbors.answers[query] {
+                    restart.state.containerDefaults.compare(with: pods.map(PodView.init).filter(\.isActive))
+                }
                 return restart
             }
         }

@@ -43,7 +43,7 @@ extension EffectSearch {
     }
 
     /// The status of a CronJob does not list the Jobs that were started by hand, and it does not own those of tasks.
-    private static func runs(of cronJob: JSONValue, among jobs: [JSONValue]) -> [JSONValue] {
+    static func runs(of cronJob: JSONValue, among jobs: [JSONValue]) -> [JSONValue] {
         // Without the tags, because the CronJob can have got a new release since a run began.
         func programs(of object: JSONValue) -> [[JSONValue?]] {
             PodView.template(in: object["spec"]).containerSpecs.map {

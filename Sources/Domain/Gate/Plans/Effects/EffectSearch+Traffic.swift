@@ -93,13 +93,15 @@ extension EffectSearch {
     ///
     /// Only for a change that stops its target, or all pods of that.
     mutating func searchEmptiedServices() {
-        let labels: [String: String] = change.kind == .pod ? change.labels : PodView.template(in: change.before).labels
+        let labels: [[String: String]] = labelsOfPods()
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            guard selector.selects(labels), !change.isRolledBack(with: service)
+            guard labels.contains(where: selector.selects), !change.isRolledBack(with: service)
             else { continue }
-            // It goes with its owner, which `searchDependents` judges.
-            if isDeletion, !service.owners.isEmpty, service.owners.allSatisfy({ $0.uid == change.targetUID }) {
+            // It goes with its owner, which `searchDependents` judges. An operator makes one as a part of its workload.
+            if isDeletion || change.isOfOperator, !service.owners.isEmpty,
+                service.owners.allSatisfy({ $0.uid == change.targetUID })
+            {
                 continue
             }
             // A selector that is broader than the target's is made for several workloads, such as a release and its canary.
@@ -197,6 +199,17 @@ extension EffectSearch {
         }
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
+    }
+}
+
+extension EmptiedService {
+    var effect: PlannedEffect {
+        let titles: [String] = routes.map(\.title)
+        let rest: String = titles.isEmpty ? "" : ", and with it \(EffectSearch.list(titles))"
+        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod\(rest)")
+        effect.affected = PlannedEffect.entries(for: ["Service \(name)"] + titles)
+        effect.otherOutage = .service
+        return effect
     }
 }
 

@@ -158,11 +158,21 @@ extension EffectSearch {
 
     // MARK: Workloads with replicas
 
-    mutating func searchWorkload() {
+    /// For a suspension, and for the deletion of an operator's kind, whose status may not count any pods.
+    ///
+    /// - Returns: whether all pods stop.
+    mutating func searchStop() -> Bool {
         let isSuspended: Bool = decoded.contentDifferences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
-        if isSuspended, kinds.shapes(of: change).before?.podSets.isEmpty == false {
-            add(.workLost, "stops its pods", isOwnWork: true)
-        }
+        let isDeleted: Bool = isDeletion && change.isOfOperator && change.targetUID != nil
+        guard isSuspended || isDeleted, let sets = kinds.shapes(of: change).before?.podSets,
+            sets.contains(where: { isSuspended || $0.count > 0 })
+        else { return false }
+        if !hasOutage { add(.workLost, "stops its pods", isOwnWork: true) }
+        // KubeRay can also suspend a single group of workers.
+        return isDeleted || (change.after.isSuspended && change.targetUID != nil)
+    }
+
+    mutating func searchWorkload() {
         guard isDeletion || change.before != change.after || change.lowersMinimum else { return }
         guard let live = livePods() else {
             // A file says nothing about pods. The assumption is only worth a note if they would matter.
@@ -193,14 +203,6 @@ extension EffectSearch {
         for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {
             judge(loss)
         }
-    }
-
-    /// The status of an operator's kind may not count any pods, but its deletion stops them as a suspension does.
-    mutating func searchDeletedOperatorKind() {
-        guard isDeletion, change.targetUID != nil, !["", "apps"].contains(change.kind.group), !hasOutage,
-            kinds.shapes(of: change).before?.podSets.contains(where: { $0.count > 0 }) == true
-        else { return }
-        add(.workLost, "stops its pods", isOwnWork: true)
     }
 
     /// A StatefulSet repairs its highest ordinals first, and those are the ones that its autoscaler removes a moment later.
@@ -280,6 +282,9 @@ extension EffectSearch {
 }
 
 extension TargetChange {
+    /// For a workload: whether no built-in controller runs its pods.
+    var isOfOperator: Bool { !["", "apps", "batch"].contains(kind.group) }
+
     /// Whether it lets an autoscaler go lower, which changes no field of the workload.
     var lowersMinimum: Bool { through != nil && state.minReplicasAfter ?? .max < state.minReplicasBefore ?? 0 }
 

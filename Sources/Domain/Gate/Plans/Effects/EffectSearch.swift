@@ -102,10 +102,12 @@ struct EffectSearch {
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
-            searchDeletedOperatorKind()
+            let isStopped: Bool = searchStop()
             searchPorts()
             // A grant lets its agent lose its own pods in any way, and otherwise it can only stop them.
-            if hasOutage, isDeletion || change.after?["replicas"].podCount == 0 || change.state.grantedUIDs != nil {
+            let mayBeOwn: Bool =
+                isDeletion || change.after?["replicas"].podCount == 0 || change.state.grantedUIDs != nil
+            if isStopped || (hasOutage && mayBeOwn) {
                 searchEmptiedServices()
                 // They tell whether the workload is still its creator's own.
                 _ = answer(to: .autoscalers)
