@@ -72,7 +72,7 @@ METHODS = {
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
         scaled-sibling late-service generated-release late-route hook-beside-surge late-budget late-reader
-        recreated-repair summed-outage
+        recreated-repair summed-outage released-ordinal
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """
@@ -132,7 +132,7 @@ METHODS = {
         adopted-job joined-service exposed-neighbor joined-task kept-backend routed-service promoted-canary
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
-        later-reader numbered-port leader-service own-leader later-leader promoted-replica partial-pair
+        later-reader numbered-port leader-service own-leader later-leader promoted-replica partial-pair added-ordinal
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

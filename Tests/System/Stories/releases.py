@@ -493,6 +493,16 @@ class ChartStory(ReleaseStory):
         require("interlock wait helm-rollback" in text and self.ready_pods("api"), f"helm rollback: {text}")
         self.expect("Rollback was a success", "rollback", "web", 1)
 
+    def released_ordinal(self):
+        """An upgrade that needs no person adds a pod with its own Service, and its rollback removes both."""
+        self.save(self.workload("StatefulSet", "db", 1, 0), self.web)
+        self.install_under_limit(1)
+        spec = {"selector": {"statefulset.kubernetes.io/pod-name": "db-1"}, "ports": [{"port": 80}]}
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(self.workload("StatefulSet", "db", 2, 0), self.web, make("Service", "db-1", self.name, spec=spec))
+        text = self.helm("upgrade", "web", self.chart, "--atomic", "--timeout", "20s")
+        require("has been rolled back" in text, f"helm upgrade: {text}")
+
     def summed_outage(self):
         """The reason of a request names an outage, also if another change has the highest impact."""
         self.web["spec"]["strategy"] = {"type": "Recreate"}

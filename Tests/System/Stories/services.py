@@ -504,6 +504,14 @@ class ServiceStory(RepairStory):
         self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}), "can leave Service chat")
         self.note = "the scale-down has waited"
 
+    def added_ordinal(self):
+        """The rollback of a task removes a pod together with the Service that the task has made for it."""
+        item = self.server("db", 1, kind="StatefulSet", gpus=0)
+        service = self.serve(**{"statefulset.kubernetes.io/pod-name": "db-1"})
+        message = self.roll_back(change_of(service), change_of(item) | {"spec": {"replicas": 2}})
+        require(self.admin.get(item)["spec"]["replicas"] == 1, message)
+        self.note = "the pod has gone with its Service"
+
     def partial_pair(self):
         """Two steps of a task each remove one of the two pods of a Service."""
         items = [self.server(name, 2, kind="StatefulSet", gpus=0) for name in "ab"]

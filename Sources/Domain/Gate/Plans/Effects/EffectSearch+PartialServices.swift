@@ -7,7 +7,8 @@ import KubeCore
 extension EffectSearch {
     mutating func searchPartialServices(in loss: PodLoss) {
         guard !loss.stopsAll, !loss.turnover.stopped.isEmpty, change.targetUID != nil else { return }
-        for (name, selector) in partialServices() {
+        for service in partialServices() {
+            let selector: [String: String] = service[path: "spec", "selector"].texts
             func count(in turnover: PodTurnover) -> Int { turnover.stopped.count { selector.selects($0.labels) } }
             let stopped: Int = count(in: loss.turnover)
             guard stopped > count(in: loss.baseline) else { continue }
@@ -15,22 +16,21 @@ extension EffectSearch {
             let lost: Int = loss.cause == .rollout ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
             let serving: Int = pods(labelled: selector, withTentativeStops: true).count(where: \.isServing)
             guard serving > 0, serving <= lost else { continue }
-            add(
-                .workLost, "can leave Service \(name) without a ready pod", otherOutage: .service,
-                affected: ["Service \(name)"])
+            let routes: [String] = routes(to: Self.name(of: service)).map(\.title)
+            if routes.isEmpty, change.isRolledBack(with: service) { continue }
+            let effect = PlannedEffect(outageOf: Self.name(of: service), behind: routes, isCertain: false)
+            add(.workLost, effect.text, otherOutage: .service, affected: effect.affected)
         }
     }
 
     /// Those that do not select the target's template, but can select one of its pods. No pod contradicts the selector of its workload.
-    mutating func partialServices() -> [(name: String, selector: [String: String])] {
+    mutating func partialServices() -> [JSONValue] {
         let labels: [String: String] = PodView.template(in: change.before).labels
         let fixed: [String: String] = change.before?[path: "selector", "matchLabels"].texts ?? [:]
-        return (answer(to: .services) ?? []).compactMap { service in
+        return (answer(to: .services) ?? []).filter { service in
             let selector: [String: String] = service[path: "spec", "selector"].texts
-            let isPartial: Bool =
-                !selector.isEmpty && !selector.selects(labels)
+            return !selector.isEmpty && !selector.selects(labels)
                 && selector.allSatisfy { [nil, $0.value].contains(fixed[$0.key]) }
-            return isPartial ? (Self.name(of: service), selector) : nil
         }
     }
 

@@ -203,13 +203,16 @@ extension EffectSearch {
 }
 
 extension EmptiedService {
-    var effect: PlannedEffect {
-        let titles: [String] = routes.map(\.title)
-        let rest: String = titles.isEmpty ? "" : ", and with it \(EffectSearch.list(titles))"
-        var effect = PlannedEffect(.workLost, "leaves Service \(name) without a ready pod\(rest)")
-        effect.affected = PlannedEffect.entries(for: ["Service \(name)"] + titles)
-        effect.otherOutage = .service
-        return effect
+    var effect: PlannedEffect { PlannedEffect(outageOf: name, behind: routes.map(\.title), isCertain: true) }
+}
+
+extension PlannedEffect {
+    /// - Parameter routes: the titles of those that lead to the Service.
+    init(outageOf service: String, behind routes: [String], isCertain: Bool) {
+        let rest: String = routes.isEmpty ? "" : ", and with it \(EffectSearch.list(routes))"
+        self.init(.workLost, "\(isCertain ? "leaves" : "can leave") Service \(service) without a ready pod\(rest)")
+        affected = Self.entries(for: ["Service \(service)"] + routes)
+        otherOutage = .service
     }
 }
 

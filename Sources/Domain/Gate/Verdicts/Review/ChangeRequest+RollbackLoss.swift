@@ -49,11 +49,17 @@ extension ChangeRequest {
             let found: FoundEffect? = search.found.first { found in
                 if mustServe, found.effect.isOutage == true { return true }
                 if found.service != nil { return false }
+                // A Service for single pods goes with them if the task has created it.
+                if found.effect.otherOutage == .service,
+                    plan.objectsCreated(before: change).isSuperset(of: found.effect.affected)
+                {
+                    return false
+                }
                 let isOwn: Bool = found.isLossOfAdded(by: change) && own.mayDisconnect(found.peers, in: plan)
                 guard !isOwn, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
                 return switch found.effect.type {
                 case .dataLost where change.kind == .configMap && change.operation == .delete:
-                    !plan.workloadsCreated(before: change).isSuperset(of: found.users) || found.reachesOthers
+                    !plan.objectsCreated(before: change).isSuperset(of: found.users) || found.reachesOthers
                 // The data of an object that the task has created goes with it.
                 case .dataLost: found.reachesOthers || change.operation != .delete
                 case .workLost: found.reachesOthers || !isGranted
@@ -72,8 +78,8 @@ extension PlanStatus {
         changes.prefix { $0.kind != change.kind || $0.target != change.target }
     }
 
-    /// Named as in `FoundEffect.users`.
-    fileprivate func workloadsCreated(before change: TargetChange) -> Set<String> {
+    /// Named as in `FoundEffect.users` and `PlannedEffect.affected`.
+    fileprivate func objectsCreated(before change: TargetChange) -> Set<String> {
         Set(changes(before: change).filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
     }
 }
