@@ -59,11 +59,11 @@ bench-writes: bootstrap-tests ## Measure an agent's write against a person's, wi
 
 bench-leases: bootstrap-tests ## Measure the cost of an agent's write beside 300 leases, and 20 agents at once
 	swift build --disable-default-traits --configuration release --product interlock
-	python3 Benchmarks/leases.py .build/release/interlock
+	. Scripts/lib/tools.bash && install_tools kubectl && python3 Benchmarks/leases.py .build/release/interlock
 
 bench-releases: bootstrap-tests ## Measure the verdict on small and large Helm releases
 	swift build --disable-default-traits --configuration release --product interlock
-	python3 -B Benchmarks/releases.py .build/release/interlock
+	. Scripts/lib/tools.bash && install_tools kubectl helm && python3 -B Benchmarks/releases.py .build/release/interlock
 
 soak: bootstrap ## Run Tests/System/Faults with many seeds: make soak SEEDS=1000, or ARGS='--seeds 50 --from 200 --rate 400'
 	Scripts/suites/soak $(ARGS)
