@@ -88,6 +88,29 @@ struct RollbackMachineTests {
                 ))
     }
 
+    @Test("a step of 0.4.0 is rolled back, although its digests include the variable of a reloader")
+    func earlierDigests() throws {
+        func spec(_ image: JSONValue, reloaded: Bool = true) -> JSONValue {
+            var container: JSONValue = ["name": "web", "image": image]
+            if reloaded { container["env"] = [["name": "STAKATER_APP_CONFIGMAP", "value": "1"]] }
+            return ["template": ["spec": ["containers": [container]]]]
+        }
+        var admitted = AdmittedTarget()
+        (admitted.kind, admitted.name, admitted.uid) = (TargetKind(group: "apps", name: "Deployment"), "web", "u")
+        let fields = try #require(spec("web:2", reloaded: false).objectValue)
+        (admitted.spec, admitted.after) = (fields, ContentDigest.sha256(spec("web:2")))
+        admitted.earlier = EarlierValues(of: fields, in: spec("web:1"), digest: ContentDigest.sha256(spec("web:1")))
+        func action(_ image: JSONValue) throws -> RollbackAction {
+            let object: JSONValue = ["metadata": ["name": "web", "uid": "u"], "spec": spec(image)]
+            return RollbackMachine.action(
+                admitted, step: StepStatus(), timeout: .minutes(10),
+                live: try GuardedSnapshot(object: object, admitted.kind, fields: fields), isMarked: false,
+                now: Timestamp(seconds: 0))
+        }
+        #expect(try action("web:2") == .restore)
+        #expect(try action("web:3") == .keep("Deployment web has since been changed"))
+    }
+
     @Test("the earlier values are those of the changed fields, and missing fields stay missing")
     func values() throws {
         let spec: JSONValue = ["replicas": 2, "labels": ["a": "1", "b": "2"], "zones": ["x"], "region": "eu"]
