@@ -77,8 +77,13 @@ class RollbackStory(GrantStory):
         self.passes(self.named("Job", "next"))
         self.refused(lambda: self.agent.create(self.named("Job", "last")), "would have 5 GPUs")
         self.revoke(size=4)
-        words = "all changes were applied"
-        self.expect_steady(time.time() + 10, lambda: self.status(task)["message"] == words, "the task blames others")
+
+        def blames_nobody():
+            message = self.status(task)["message"]
+            require(message == "all changes were applied", f"the task says: {message}")
+            return True
+
+        self.expect_steady(time.time() + 10, blames_nobody, "the task blames others")
 
     def later_leased_step(self):
         """The same without a grant: the step must not take the end away from the agent's workload."""

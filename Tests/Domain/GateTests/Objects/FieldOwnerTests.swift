@@ -66,6 +66,18 @@ struct FieldOwnerTests {
         #expect(Reversal(of: change, live: live, hasEarlierValues: false)?.reason == expected)
     }
 
+    @Test("what the controller has taken back at the end of a lease was not overwritten by others")
+    func endIsNoReversal() throws {
+        var change = PlannedChange()
+        change.differences = [FieldDifference(path: "/spec/replicas", from: 1, to: 3)]
+        let planned = try object("kubectl", "Apply")
+        change.owners = ObjectManagers(of: planned).owners(of: ["/spec/replicas"], in: planned)
+        for (manager, expected) in [("interlock", nil), ("kubectl-scale", Reversal.Reason.overwritten)] {
+            #expect(
+                Reversal(of: change, live: try object(manager, "Update"), hasEarlierValues: false)?.reason == expected)
+        }
+    }
+
     @Test("a signature from before a restore does not count, even without a record of its use")
     func signatureAfterRestore() throws {
         let time = Timestamp(seconds: 1_800_000_000)

@@ -5,6 +5,7 @@ import JSON
 ///
 /// Every client chooses its own name, so this predicts what tools will do. It proves nothing about who wrote a field.
 package struct FieldManager: Sendable, Hashable {
+    package static let controller: String = "interlock"
     package static let flux: String = "kustomize-controller"
     package static let clusterTopology: String = "capi-topology"
 
@@ -24,12 +25,21 @@ package struct FieldManager: Sendable, Hashable {
 
     /// Nil for Interlock's own managers, and for writes of the status.
     package init?(entry: JSONValue) {
-        guard let name = entry["manager"]?.stringValue, entry["subresource"] != "status", name != "interlock",
+        guard let name = entry["manager"]?.stringValue, entry["subresource"] != "status", name != Self.controller,
             name != "interlock-provider", !name.hasPrefix("interlock/")
         else { return nil }
+        self.init(name, entry)
+    }
+
+    private init(_ name: String, _ entry: JSONValue) {
         self.name = name
         isApplying = entry["operation"] == "Apply"
         fields = entry["fieldsV1"] ?? [:]
+    }
+
+    /// Nil unless the entry has what the controller has patched outside of a task.
+    static func ofController(_ entry: JSONValue) -> FieldManager? {
+        entry["manager"] == .string(controller) ? FieldManager(controller, entry) : nil
     }
 
     /// Whether an update by this manager is a manual edit, which nothing repeats.

@@ -36,8 +36,11 @@ package struct Reversal: Sendable, Hashable {
             PlanPath(path).value(in: live).map { FieldSummary.shortened($0)?.value ?? $0 }
         }
         let owned = Set(change.owners.flatMap(\.paths))
+        // The end of a lease patches its workload before the ledger records that, so only the object itself shows it in time.
+        let own: [FieldManager] = (live[path: "metadata", "managedFields"]?.arrayValue ?? []).compactMap(
+            FieldManager.ofController)
         let lost = change.differences.filter { field in
-            owned.contains(field.path)
+            owned.contains(field.path) && !own.contains { $0.owns(field.path, in: live) }
                 && (hasEarlierValues || field.isToHidden != true && listed(field.path) != field.to)
         }
         if let field = lost.first(where: { hasEarlierValues || listed($0.path) == $0.from }) {
