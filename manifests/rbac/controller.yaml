@@ -135,7 +135,7 @@ rules:
   resources: [ingresses, networkpolicies]
   verbs: [list]
 - apiGroups: [gateway.networking.k8s.io]
-  resources: [httproutes, grpcroutes]
+  resources: [httproutes, grpcroutes, referencegrants]
   verbs: [list]
 # To find out which providers are installed, and which features their kinds have.
 - apiGroups: [apiextensions.k8s.io]

@@ -24,6 +24,7 @@ VERSIONS = {
     "interlock.dev/v1alpha1": "AgentTask AgentConfig GuardPolicy GPUNodePool PriceBook SpendLedger VerdictRecord",
     "kueue.x-k8s.io/v1beta2": "Workload LocalQueue ClusterQueue ResourceFlavor",
     "gateway.networking.k8s.io/v1": "HTTPRoute GRPCRoute",
+    "gateway.networking.k8s.io/v1beta1": "ReferenceGrant",
     "kubeflow.org/v1": "PyTorchJob",
     "ray.io/v1": "RayCluster RayJob",
     "karpenter.sh/v1": "NodePool NodeClaim",

@@ -176,6 +176,32 @@ class GrantStory(EndStory):
         self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "would have 4 GPUs")
         self.note = "only the restart without room has waited"
 
+    def borrowed_settings(self):
+        """A ConfigMap of the grant lets a reloader stop the agent's pods, but not those of a person."""
+        self.begin(gpus=2)
+        for client, name in (self.agent, "own"), (self.person, "theirs"):
+            settings, item = make("ConfigMap", name, self.name, data={"a": "1"}), self.named("StatefulSet", name)
+            item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = name
+            item["spec"]["selector"]["matchLabels"]["name"] = name
+            self.passes(settings)
+            self.write(functools.partial(client.create, item))
+            until("it is ready", lambda item=item: self.status(item).get("readyReplicas"))
+            text = self.refusal_of(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}))
+            require(("lets a reloader restart" in text) == (client is self.person), f"{name}: {text or 'it has passed'}")
+        self.note = "only the restart of the person's pod has waited"
+
+    def granted_ordinal(self):
+        """A person's Service has come to depend on one pod of the agent's workload."""
+        self.begin(gpus=3)
+        item = self.passes(self.workload("StatefulSet", size=3))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.pass_second()
+        spec = {"selector": {"statefulset.kubernetes.io/pod-name": "work-1"}, "ports": [{"port": 80}]}
+        self.person.create(make("Service", "chat", self.name, spec=spec))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "can leave Service chat")
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        self.note = "the selected pod has stayed"
+
     def pending_rollout(self):
         """Pods that wait for a node start beside their replacements when it comes."""
         self.begin(gpus=4)

@@ -88,6 +88,35 @@ class OperatorStory(GrantStory):
         patiently(lambda: self.agent.patch(unused, stop))
         self.note = "only the cluster that somebody uses has waited"
 
+    def served_job(self):
+        """The same for a RayJob, whose pods and Service belong to the RayCluster that it owns."""
+        self.begin(gpus=4)
+        for name in "unused", "used":
+            job = self.passes(self.training("RayJob", name))
+            cluster, head = self.part_of(job, self.training("RayCluster", name)), self.workload("Pod", name, 1, 0)
+            head["metadata"]["labels"]["ray.io/cluster"] = name
+            self.part_of(cluster, head)
+            until("the head is ready", lambda name=name: self.ready_pods(name))
+            self.pass_second()
+            spec = {"selector": {"ray.io/cluster": name}, "ports": [{"port": 80}]}
+            self.part_of(cluster, make("Service", name, self.name, spec=spec))
+        self.person.create(make("Service", "chat", self.name, spec=spec))
+        stop = {"spec": {"suspend": True, "shutdownAfterJobFinishes": True}}
+        self.refused(lambda: self.agent.delete(job), "leaves Service chat")
+        self.refused(lambda: self.agent.patch(job, stop), "leaves Service chat")
+        patiently(lambda: self.agent.patch(make("RayJob", "unused", self.name), stop))
+        self.note = "only the job that somebody uses has waited"
+
+    def budgeted_training(self):
+        """The status of an operator's workload counts no ready pods, but a disruption budget does."""
+        training = self.person.create(self.training("PyTorchJob", "theirs"))
+        self.part_of(training, self.workload("Pod", "worker", 1, 0))
+        until("the worker is ready", lambda: self.ready_pods("worker"))
+        spec = {"minAvailable": 1, "selector": {"matchLabels": {"role": "worker"}}}
+        self.person.create(make("PodDisruptionBudget", "workers", self.name, spec=spec))
+        self.refused(lambda: self.agent.delete(training), "where PodDisruptionBudget workers requires 1")
+        self.note = "the request has named the budget"
+
     def kept_workers(self):
         """An operator leaves running pods as they are, so a smaller spec frees no room."""
         self.begin(gpus=5)

@@ -83,7 +83,7 @@ METHODS = {
         audited-grant slow-scale-down slow-wake restored-room slow-deletion wider-autoscaler longer-grace deleting-tasks
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
-        granted-reload routed-grant carried-approval
+        granted-reload routed-grant carried-approval borrowed-settings granted-ordinal
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
@@ -91,6 +91,7 @@ METHODS = {
     """,
     "operator": """
         taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training served-head
+        served-job budgeted-training
     """,
     "pool": "moved-job earlier-lease",
     "preemption": """
@@ -106,7 +107,7 @@ METHODS = {
         crowded-run crowded-task stuck-ordinal implied-types advanced-schedule allowed-overlap
         earlier-run slow-runs replaced-runs late-run changed-template replaced-run raised-creation
         created-overlap approved-overlap parallel-runs reloaded-task reloaded-runs reloader-options queued-run
-        reloaded-defaults
+        reloaded-defaults reloaded-twice planned-budget
     """,
     "rollback": """
         ended-rollback crowded-rollback unleased-rollback surging-rollback nested-rollback blue-green exposing-task
@@ -133,6 +134,7 @@ METHODS = {
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
         later-reader numbered-port leader-service own-leader later-leader promoted-replica partial-pair added-ordinal
+        foreign-route later-traffic exposed-restart own-ordinals moved-leader
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

@@ -375,6 +375,37 @@ class RepairStory(RolloutStory):
             self.refused(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}), words)
         self.note = "all writes have waited"
 
+    def reloaded_twice(self):
+        """Reloader has yet to start the run for one edit of a ConfigMap when the next edit comes."""
+        schedule = self.workload("CronJob", "report", 1, 0)
+        schedule["spec"]["schedule"] = "0 3 29 2 *"
+        schedule["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "report"
+        settings = self.admin.create(make("ConfigMap", "report", self.name, data={"a": "1"}))
+        self.admin.create(schedule)
+        with self.undisturbed():
+            self.agent.patch(settings, {"data": {"a": "2"}})
+            self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "overlap with a just requested run")
+        self.note = "the second edit has waited"
+
+    def planned_budget(self):
+        """A task changes a budget and interrupts a run. Its approver has not read of a breach that comes later."""
+        item, neighbor = self.server("ranks", 2, kind="StatefulSet"), self.server("spare", 2, gpus=0)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["ranks", "spare"]}]}
+        budget = make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 2, "selector": selector})
+        self.admin.create(budget)
+        check = change_of(self.workload("Job", "check", size=1, gpus=0)) | {"operation": "Run"}
+        changes = change_of(budget) | {"spec": {"minAvailable": 3}}, check, change_of(item) | {"spec": image(2)}
+        task = self.request("both", changes=[step | {"name": f"step-{at}"} for at, step in enumerate(changes)])
+
+        def shrink():
+            self.admin.patch(neighbor, {"spec": {"replicas": 1}})
+            until("the neighbor has shrunk", lambda: self.status(neighbor).get("replicas") == 1)
+
+        self.finish_check(shrink, code=0)
+        until("it stops", lambda: self.status(task)["phase"] != "Applying", every=1)
+        require("PodDisruptionBudget all" in self.status(task)["message"], self.status(task)["message"])
+        self.note = "the budget held"
+
     def reloaded_defaults(self):
         """The pods that a reloader starts get the GPUs of a LimitRange."""
         items = {"older": self.server("older", 2, gpus=0)}

@@ -5,7 +5,7 @@ import re
 
 from api import Refusal, make, require, run, until
 from repairs import RepairStory, change_of
-from rollouts import image
+from rollouts import RECREATE, image
 from team import patiently
 
 
@@ -317,6 +317,26 @@ class ServiceStory(RepairStory):
         patiently(lambda: self.agent.delete(service))
         self.note = "only the routes with traffic have held the Service and its workload"
 
+    def foreign_route(self):
+        """A route of another namespace holds a Service if a ReferenceGrant lets it send traffic there."""
+        service, far = self.serve(role="web"), f"{self.name}-gateway"
+        patiently(lambda: self.agent.create(service))
+        web = self.own_server("web")
+        for kind in "HTTPRoute", "ReferenceGrant":
+            self.define(kind)
+        self.create(make("Namespace", far))
+        source = {"group": "gateway.networking.k8s.io", "kind": "HTTPRoute", "namespace": far}
+        spec = {"from": [source], "to": [{"group": "", "kind": "Service"}]}
+        self.person.create(make("ReferenceGrant", "gateway", self.name, spec=spec))
+        rules = [{"backendRefs": [{"name": "chat", "namespace": self.name, "port": 80}]}]
+        theirs = self.admin.create(make("HTTPRoute", "theirs", far, spec={"rules": rules}))
+        self.refused(lambda: self.agent.delete(service), f"a backend of HTTPRoute {far}/theirs")
+        self.refused(lambda: self.agent.delete(web), "leaves Service chat without")
+        self.admin.patch(theirs, {"spec": {"rules": [{"backendRefs": [{"name": "chat", "port": 80}]}]}})
+        run("kubectl", "delete", "agenttasks", "--all", "-n", self.name)
+        patiently(lambda: self.agent.delete(service))
+        self.note = "only the route to this namespace has held the Service and its workload"
+
     def routed_pair(self):
         """Of two workloads behind a person's Ingress, one stays, also if both are deleted at the same time."""
         patiently(lambda: self.agent.create(self.serve(app="chat")))
@@ -492,6 +512,60 @@ class ServiceStory(RepairStory):
         self.person.create(self.serve(**{"statefulset.kubernetes.io/pod-name": "db-0"}))
         self.refused(send, "leaves Service chat")
         self.note = "the later Service has needed an approval"
+
+    def later_traffic(self):
+        """An approver accepts that the pods of a workload restart, and then a person points a Service at it."""
+        item, settings = self.server("web", 1, gpus=0), make("ConfigMap", "web", self.name, data={"a": "1"})
+        reload = {"annotations": {"configmap.reloader.stakater.com/reload": "web"}}
+        self.person.create(settings)
+        self.person.patch(item, {"metadata": reload, "spec": {"strategy": RECREATE}})
+        (pod,) = self.ready_pods("web")
+        writes = [
+            lambda: self.agent.delete(make("Pod", pod, self.name)),
+            lambda: self.agent.patch(settings, {"data": {"a": "2"}}),
+            lambda: self.set_image(self.agent, item, 2),
+        ]
+        for send in writes:
+            self.admit(make("AgentTask", self.refused(send, "requires approval"), self.name))
+        self.pass_second()
+        self.person.create(self.serve(role="web"))
+        for send in writes:
+            task = self.refused(send, "leaves Service chat without")
+        self.admit(make("AgentTask", task, self.name))
+        send()
+        self.note = "each restart has needed another approval"
+
+    def exposed_restart(self):
+        """One approval covers a task that gives a workload a Service and then restarts its only pod, and the rollback."""
+        item = self.server("web", 1, kind="StatefulSet", gpus=0)
+        self.pass_second()
+        message = self.roll_back(change_of(self.serve(role="web")), change_of(item) | {"spec": image(2)})
+        require("all changes were rolled back" in message, message)
+        self.note = "one approval was enough"
+
+    def own_ordinals(self):
+        """An agent may shrink its own StatefulSet behind its own Services, but not behind that of a person."""
+        item = self.workload("StatefulSet", "db", 3, 0)
+        patiently(lambda: self.agent.create(item))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.pass_second()
+        for client, pod in (self.agent, "db-2"), (self.person, "db-1"):
+            spec = self.serve(**{"statefulset.kubernetes.io/pod-name": pod})["spec"]
+            patiently(functools.partial(client.create, make("Service", pod, self.name, spec=spec)))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "can leave Service db-1")
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        self.note = "only the person's Service has held its pod"
+
+    def moved_leader(self):
+        """An agent may take back a replica that it has added, unless that has become the leader."""
+        item = self.server("db", 2, kind="StatefulSet", gpus=0)
+        self.person.create(self.serve(role="db", leader="true"))
+        self.pass_second()
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        self.admin.patch(make("Pod", "db-2", self.name), {"metadata": {"labels": {"leader": "true"}}})
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}), "can leave Service chat")
+        self.note = "the leader has stayed"
 
     def promoted_replica(self):
         """The label of a leader replaces a value of the template."""

@@ -21,11 +21,23 @@ enum Repair: String, Sendable {
     case revision
 }
 
-/// A Service whose last ready pods stop together with their whole workload.
+/// A Service whose last ready pods stop.
 struct EmptiedService: Sendable, Hashable {
+    /// What happens to the workload of those pods.
+    enum Extent: Sendable {
+        /// All its pods stop, and nothing replaces them.
+        case stop
+        /// All its pods stop before new ones are ready.
+        case restart
+        /// It keeps ready pods, which the Service does not select.
+        case part
+    }
+
     let name: String
     let uid: String
     let spec: JSONValue?
+    let extent: Extent
+    var isCertain: Bool = true
     /// Whether it also selects another workload, which has no ready pod, or may have selected one that is gone.
     var isShared: Bool
     /// The last time that its selector can have changed; nil if that is unknown.
@@ -40,7 +52,8 @@ struct EmptiedService: Sendable, Hashable {
     /// Whether it can have had other pods at that time, so that a return to the state of then would be a new outage.
     func hasComeToDepend(since start: Timestamp?) -> Bool {
         guard !isShared, let start, let pointedAt else { return true }
-        return start < pointedAt
+        // The label that it selects can have moved from one pod of the workload to another.
+        return start < pointedAt || (extent == .part && workloadCreatedAt.map { start <= $0 } != true)
     }
 }
 
@@ -81,7 +94,7 @@ struct FoundEffect: Sendable, Hashable {
     /// For a CronJob: the Jobs that were started by hand and go with it, if their creator could also delete them one by one.
     var jobUIDs: [String] = []
     var service: EmptiedService?
-    /// For a ConfigMap: those of `users` whose templates name it.
+    /// For a ConfigMap: those of `users` whose templates name it, or the workload that a reloader restarts.
     var readers: [RelatedObject] = []
     /// For a Service: those that lose its traffic. Its creator may take that away only if nobody else needs it.
     var peers: [ServicePeer] = []

@@ -9,6 +9,13 @@ package struct Neighbors: Sendable, Hashable {
         package let kind: ResourceKind
         package var labels: [String: String] = [:]
         package var isMetadataOnly: Bool = false
+        /// Nil for that of the target.
+        package var namespace: String?
+
+        /// As in `PlannedEffect.affected`.
+        func title(of object: JSONValue) -> String {
+            "\(kind.kind) \(namespace.map { $0 + "/" } ?? "")\(PodView(object).name)"
+        }
 
         /// For a built-in kind.
         package static func all(_ kind: TargetKind) -> Query { Query(kind: kind.inVersion1) }
@@ -28,6 +35,10 @@ package struct Neighbors: Sendable, Hashable {
         static let budgets = Query(
             kind: ResourceKind(
                 group: "policy", version: "v1", kind: "PodDisruptionBudget", plural: "poddisruptionbudgets"))
+        static let referenceGrants = Query(
+            kind: ResourceKind(
+                group: ServiceRoute.gatewayGroup, version: "v1beta1", kind: "ReferenceGrant", plural: "referencegrants")
+        )
         static let networkPolicies = Query(
             kind: ResourceKind(
                 group: "networking.k8s.io", version: "v1", kind: "NetworkPolicy", plural: "networkpolicies"))

@@ -31,6 +31,8 @@ package struct PodTransition: Sendable, Hashable {
         let cronJobUID: String
         /// The UIDs of the Jobs that existed before. A task chooses the name of its Job later, so only these can tell it apart.
         let earlierJobs: Set<String>
+        /// Of the ConfigMap or the Secret for which a reloader starts it.
+        var content: JSONValue?
     }
 
     var tentative: PodTransition {

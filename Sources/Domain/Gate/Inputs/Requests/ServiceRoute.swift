@@ -12,12 +12,18 @@ package struct ServiceRoute: Sendable, Hashable {
     let object: JSONValue
     /// The last time that its rules can have changed; nil if that is unknown.
     var changedAt: Timestamp?
+    /// That of the Services that matter; nil if it is the route's own.
+    var serviceNamespace: String?
 
     package init(_ object: JSONValue, of kind: TargetKind) { (self.kind, self.object) = (kind, object) }
 
-    var title: String { "\(kind.name) \(PodView(object).name)" }
+    private var namespace: String? { object[path: "metadata", "namespace"]?.stringValue }
 
-    /// The names or the numbers of the ports that it uses of a Service in its namespace; empty if it does not route to that.
+    var title: String {
+        Neighbors.Query(kind: kind.inVersion1, namespace: serviceNamespace == nil ? nil : namespace).title(of: object)
+    }
+
+    /// The names or the numbers of the ports that it uses of a Service; empty if it does not route to that.
     func ports(of service: String) -> [JSONValue] {
         let rules: [JSONValue] = object[path: "spec", "rules"]?.arrayValue ?? []
         guard kind == .ingress else {
@@ -32,9 +38,9 @@ package struct ServiceRoute: Sendable, Hashable {
 
     private func sendsTraffic(to service: String, through backend: JSONValue) -> Bool {
         let texts: [String: String] = Optional(backend).texts
-        let namespace: String? = object[path: "metadata", "namespace"]?.stringValue
         guard texts["kind", default: "Service"] == "Service", texts["group", default: ""].isEmpty else { return false }
-        return texts["name"] == service && (texts["namespace"] ?? namespace) == namespace && backend["weight"] != 0
+        return texts["name"] == service && (texts["namespace"] ?? namespace) == (serviceNamespace ?? namespace)
+            && backend["weight"] != 0
     }
 
     /// Whether somebody can have pointed it at a Service after that time. That traffic is then theirs, whoever owns the Service.

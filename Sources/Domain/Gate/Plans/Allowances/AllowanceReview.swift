@@ -79,7 +79,7 @@ struct AllowanceReview: Sendable {
             (hasCeiling, revertsCreation) = (true, own.isUneditedCreation)
             revertsJobs = revertsCreation && own.hasCreated(decoded.found.flatMap(\.jobUIDs))
             revertsPeers = own.mayRevertConnections(to: decoded.found.flatMap(\.peers))
-            revertedServices = decoded.found.compactMap(\.service).filter(own.mayEmpty)
+            revertedServices = decoded.found.filter(\.cause.isEmpty).compactMap(\.service).filter(own.mayEmpty)
             reviewAny(offers.listing(.any), bounds)
             return
         }

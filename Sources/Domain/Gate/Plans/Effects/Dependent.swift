@@ -19,7 +19,7 @@ struct Dependent {
     /// The name of the target's pod that it goes with; nil if only the deletion of the target reaches it.
     let pod: String?
     /// Whether it is the target, or is managed by a part of it.
-    private let isPart: Bool
+    let isPart: Bool
     /// Whether an operator manages it or its owners. An operator can make a workload of any kinds.
     private let isOfOperator: Bool
 

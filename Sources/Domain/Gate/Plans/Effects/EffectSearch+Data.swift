@@ -161,8 +161,10 @@ extension TargetChange {
     /// The deletion of a ConfigMap, the Job of a task or the stop of a workload, with its neighbors as other changes leave them; nil
     /// for any other change.
     package func following(_ others: some Sequence<TargetChange>) -> TargetChange? {
-        if Neighbors.podOwners.contains(kind), operation == .delete || after?["replicas"] == 0 {
-            return behindServices(of: others)
+        if Neighbors.podOwners.contains(kind) {
+            // New labels are compared with the Services as they are, because either write can come first.
+            let keepsLabels: Bool = PodView.template(in: before).labels == PodView.template(in: after).labels
+            return operation == .delete || after?["replicas"] == 0 || keepsLabels ? behindServices(of: others) : nil
         }
         guard (kind == .configMap && operation == .delete) || (operation == .run && direct == nil) else { return nil }
         var change: TargetChange = self

@@ -33,6 +33,11 @@ extension EffectSearch {
         add(.workLost, deleting: services, as: Self.list(services.map(\.title)), " and other workloads use")
     }
 
+    /// What controllers have made for the target, through any owners in between.
+    mutating func managedDependents() -> [Dependent] {
+        Dependent.all(of: change, among: possibleDependents(), kinds).filter { $0.isPart && $0.tie == .managed }
+    }
+
     private mutating func deletedDependents() -> [Dependent] {
         if change.through == nil, isDeletion ? !change.isOrphaning : lowers("ttlSecondsAfterFinished") {
             return Dependent.all(of: change, among: possibleDependents(), kinds)

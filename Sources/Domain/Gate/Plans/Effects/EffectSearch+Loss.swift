@@ -36,7 +36,8 @@ extension EffectSearch {
         if let text = outage(in: loss) {
             add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
-        searchPartialServices(in: loss)
+        // Last, because the check of a budget waits until nothing is left to read.
+        defer { searchEmptiedServices(in: loss) }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         // A pod can also have got a label at run time, which its replacement lacks.
         let isRelabeled: Bool =
@@ -180,11 +181,12 @@ extension EffectSearch {
             return pod.workload.map { $0.kind == "Job" && change.runningJobs.contains($0.name) } == true
         }
         if change.adoptionQuery != nil { return change.after?["selector"].selects(pod.labels) == true }
+        if parts.contains(pod.uid ?? "") { return true }
         // An operator can put further owners in between, so its pods are also recognized by the labels of its template.
         guard change.revisionQuery != nil else {
             if let uid = change.targetUID, pod.controller?.uid == uid { return true }
             let labels: [String: String] = PodView.template(in: change.before).labels
-            return (!labels.isEmpty || !change.isOfOperator) && labels.allSatisfy { pod.label($0.key) == $0.value }
+            return (!labels.isEmpty || !change.kind.isCustom) && labels.allSatisfy { pod.label($0.key) == $0.value }
         }
         return pod.workload ?? ("", "") == (change.kind.name, change.target)
     }
@@ -228,7 +230,8 @@ extension ChangeRequest {
             guard change.kind.isReloadable || change.state.status != nil || change.isBesideCronJobs else { continue }
             let search = EffectSearch(DecodedChange(request.changes[index]), under: policies)
             let own: [PodTransition] = search.restarts + [search.transition].compactMap(\.self)
-            earlier += own
+            // A reloader does not wait for the run that an earlier change has started.
+            earlier += own + (change.kind.isReloadable ? search.runs : [])
             let losses: [FoundEffect] = search.found.filter { $0.effect.type == .workLost }
             // The runs of one request follow each other, so they count only for other requests.
             transitions += losses.isEmpty ? own + search.runs : own.compactMap(\.onlyForLimits)

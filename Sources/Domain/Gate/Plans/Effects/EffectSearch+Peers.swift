@@ -6,16 +6,44 @@ import KubeCore
 extension EffectSearch {
     /// Those that route to a Service and will stay.
     mutating func routes(to service: String) -> [ServiceRoute] {
+        let local: [RouteSource] = ServiceRoute.kinds.map { RouteSource(kind: $0, query: .all($0)) }
         var routes: [ServiceRoute] = []
-        for kind in ServiceRoute.kinds {
-            for object in answer(to: .all(kind)) ?? [] where object[path: "metadata", "deletionTimestamp"] == nil {
-                var route = ServiceRoute(object, of: kind)
+        for source in local + foreignSources(ofRoutesTo: service) {
+            for object in answer(to: source.query) ?? [] where object[path: "metadata", "deletionTimestamp"] == nil {
+                var route = ServiceRoute(object, of: source.kind)
+                (route.changedAt, route.serviceNamespace) = (object.specChangedAt, source.serviceNamespace)
                 guard !route.ports(of: service).isEmpty, !change.isRolledBack(with: object) else { continue }
-                route.changedAt = object.specChangedAt
                 routes.append(route)
             }
         }
         return routes
+    }
+
+    private struct RouteSource: Hashable {
+        let kind: TargetKind
+        let query: Neighbors.Query
+        var serviceNamespace: String?
+    }
+
+    /// A route can use a Service of another namespace only if a ReferenceGrant in that one allows it.
+    private mutating func foreignSources(ofRoutesTo service: String) -> [RouteSource] {
+        (answer(to: .referenceGrants) ?? []).flatMap { grant -> [RouteSource] in
+            func entries(_ field: String) -> [[String: String]] {
+                (grant[path: "spec", field]?.arrayValue ?? []).map { Optional($0).texts }
+            }
+            let own: String? = grant[path: "metadata", "namespace"]?.stringValue
+            guard entries("to").contains(where: { $0["kind"] == "Service" && $0["name", default: service] == service })
+            else { return [] }
+            return entries("from").compactMap { from in
+                let kind = TargetKind(group: from["group"] ?? "", name: from["kind"] ?? "")
+                guard ServiceRoute.kinds.contains(kind), let namespace = from["namespace"], namespace != own,
+                    !namespace.isEmpty, namespace.isPathSegment
+                else { return nil }
+                return RouteSource(
+                    kind: kind, query: Neighbors.Query(kind: kind.inVersion1, namespace: namespace),
+                    serviceNamespace: own)
+            }
+        }.withoutRepetition
     }
 
     /// A route refers to a port of the target by its name or its number, and fails when that is gone.

@@ -58,8 +58,14 @@ extension EffectSearch {
                 add(.workLost, "stops its unfinished work", cause: cause, reachesOthers: true, affected: [title])
                 continue
             }
-            if isExclusive, Self.runs(of: object, among: jobs).contains(where: { !$0.isFinishedJob }) {
-                add(.workLost, "overlaps with an unfinished run", cause: cause, reachesOthers: true, affected: [title])
+            let own: [JSONValue] = isExclusive ? Self.runs(of: object, among: jobs) : []
+            let isRunning: Bool = own.contains { !$0.isFinishedJob }
+            if isRunning || (isExclusive && hasUnlistedRun(of: object, beside: own)) {
+                let text: String =
+                    isRunning ? "overlaps with an unfinished run" : "can overlap with a just requested run"
+                add(.workLost, text, cause: cause, reachesOthers: true, affected: [title])
+            } else if isExclusive {
+                noteRun(of: object, after: jobs)
             }
             let pod: JSONValue = containerDefaults().added(to: PodView.template(in: object["spec"]).spec)
             if !PodDevices(pod: pod).isEmpty { add(.unknown, Self.uncounted, cause: cause) }

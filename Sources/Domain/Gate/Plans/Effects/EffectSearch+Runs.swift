@@ -20,18 +20,28 @@ extension EffectSearch {
                 add(.workLost, "can overlap with a just requested run \(rest)")
             } else if change.direct == nil || !jobs.contains(where: { Self.name(of: $0) == change.target }) {
                 // Otherwise, the API server will refuse the name.
-                let run = PodTransition.Run(cronJobUID: cronJob.objectUID, earlierJobs: Set(jobs.map(\.objectUID)))
-                runs.append(PodTransition(kind: change.kind.name, name: change.target, remaining: .max, run: run))
+                noteRun(of: cronJob, after: jobs)
             }
         }
     }
 
-    /// Whether another request has started one that the list does not show yet. A write with the same name only repeats it.
-    private func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
+    /// Whether another request has started one that the list does not show yet.
+    func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
         change.state.otherTransitions.contains { transition in
-            guard let run = transition.run, change.direct == nil || !transition.isAbout(change) else { return false }
-            return run.cronJobUID == cronJob.objectUID && run.earlierJobs.isSuperset(of: listed.map(\.objectUID))
+            guard let run = transition.run else { return false }
+            // A write of a Job with the same name, or of the same content, only repeats that request.
+            let isRepeat: Bool =
+                transition.isAbout(change) && (change.kind == .job ? change.direct != nil : run.content == change.after)
+            return !isRepeat && run.cronJobUID == cronJob.objectUID
+                && run.earlierJobs.isSuperset(of: listed.map(\.objectUID))
         }
+    }
+
+    mutating func noteRun(of cronJob: JSONValue, after jobs: [JSONValue]) {
+        let run = PodTransition.Run(
+            cronJobUID: cronJob.objectUID, earlierJobs: Set(jobs.map(\.objectUID)),
+            content: change.kind == .job ? nil : change.after)
+        runs.append(PodTransition(kind: change.kind.name, name: change.target, remaining: .max, run: run))
     }
 
     /// Whether the action `Repair` covers it. A suspended CronJob is often a template that only a person should start.

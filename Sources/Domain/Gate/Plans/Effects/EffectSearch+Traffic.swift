@@ -88,59 +88,6 @@ extension EffectSearch {
         }
     }
 
-    /// An agent may stop the pods that it has started, but not after a Service has come to depend on them: somebody has pointed it
-    /// at them since, a route leads to it, or its other workloads have no ready pod left.
-    ///
-    /// Only for a change that stops its target, or all pods of that.
-    mutating func searchEmptiedServices() {
-        let labels: [[String: String]] = labelsOfPods()
-        for service in answer(to: .services) ?? [] {
-            let selector: [String: String] = service[path: "spec", "selector"].texts
-            guard labels.contains(where: selector.selects), !change.isRolledBack(with: service)
-            else { continue }
-            // It goes with its owner, which `searchDependents` judges. An operator makes one as a part of its workload.
-            if isDeletion || change.isOfOperator, !service.owners.isEmpty,
-                service.owners.allSatisfy({ $0.uid == change.targetUID })
-            {
-                continue
-            }
-            // A selector that is broader than the target's is made for several workloads, such as a release and its canary.
-            let isBroader: Bool =
-                change.kind != .job
-                && (change.before?[path: "selector", "matchLabels"]).texts.keys.contains { selector[$0] == nil }
-            let others: [(kind: TargetKind, object: JSONValue)] = [TargetKind.deployment, .statefulSet].flatMap {
-                kind in
-                (answer(to: .all(kind)) ?? []).filter { $0.objectUID != change.targetUID }.map { (kind, $0) }
-            }
-            func isSelected(_ workload: JSONValue) -> Bool {
-                selector.selects(PodView.template(in: workload["spec"]).labels)
-            }
-            /// Its workload is rolling out other labels, or stops.
-            func isLeaving(_ pod: PodView) -> Bool {
-                others.contains { kind, workload in
-                    pod.workload ?? ("", "") == (kind.name, Self.name(of: workload))
-                        && (!isSelected(workload) || workload[path: "spec", "replicas"] == 0)
-                }
-            }
-            guard let own = pods(labelled: selector).first(where: { $0.isServing && isOfTarget($0) }) else { continue }
-            // A pod can be a replacement, which is newer than all that depends on its workload.
-            let owner: JSONValue? = change.kind == .pod ? workload(of: own)?.object : nil
-            let start: Timestamp? = owner.flatMap { PodView($0).createdAt } ?? change.state.createdAt
-            // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
-            let routes: [ServiceRoute] = routes(to: Self.name(of: service))
-            let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
-            guard serving.allSatisfy({ isOfTarget($0) || (change.kind != .pod && isLeaving($0)) }) else { continue }
-            let isShared: Bool = others.contains { isSelected($0.object) } || !serving.allSatisfy(isOfTarget)
-            let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
-            add(
-                EmptiedService(
-                    name: Self.name(of: service), uid: service.objectUID, spec: service["spec"],
-                    isShared: isShared || isBroader,
-                    pointedAt: writers.compactMap(\.time).max(), routes: routes, createdAt: PodView(service).createdAt,
-                    workloadCreatedAt: start))
-        }
-    }
-
     /// The labels of pods decide which traffic they get and may send.
     mutating func searchSelectors() {
         guard TargetKind.ofOperators.contains(change.kind) else {
@@ -199,20 +146,6 @@ extension EffectSearch {
         }
         func labels(_ spec: JSONValue?) -> [String: String] { PodView.template(in: spec).labels }
         return kinds.mayRunPods(change.kind) ? (labels(change.before), labels(change.after)) : nil
-    }
-}
-
-extension EmptiedService {
-    var effect: PlannedEffect { PlannedEffect(outageOf: name, behind: routes.map(\.title), isCertain: true) }
-}
-
-extension PlannedEffect {
-    /// - Parameter routes: the titles of those that lead to the Service.
-    init(outageOf service: String, behind routes: [String], isCertain: Bool) {
-        let rest: String = routes.isEmpty ? "" : ", and with it \(EffectSearch.list(routes))"
-        self.init(.workLost, "\(isCertain ? "leaves" : "can leave") Service \(service) without a ready pod\(rest)")
-        affected = Self.entries(for: ["Service \(service)"] + routes)
-        otherOutage = .service
     }
 }
 

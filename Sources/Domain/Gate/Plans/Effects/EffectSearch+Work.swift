@@ -41,8 +41,6 @@ extension EffectSearch {
                 turnover: PodTurnover(stopping: [own], remaining: lasting == 0 ? 0 : others.count),
                 baseline: PodTurnover(stopping: [], remaining: others.count + 1),
                 isCertain: lasting > 0 || others.isEmpty))
-        // As for its workload, because a grant lets its agent lose its own pods.
-        if change.state.grantedUIDs != nil { searchEmptiedServices() }
     }
 
     /// The other ready pods of the target's workload, and how many of them no autoscaler can remove before the target is back.
@@ -159,17 +157,21 @@ extension EffectSearch {
     // MARK: Workloads with replicas
 
     /// For a suspension, and for the deletion of an operator's kind, whose status may not count any pods.
-    ///
-    /// - Returns: whether all pods stop.
-    mutating func searchStop() -> Bool {
+    mutating func searchStop() {
         let isSuspended: Bool = decoded.contentDifferences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
-        let isDeleted: Bool = isDeletion && change.isOfOperator && change.targetUID != nil
+        let isDeleted: Bool = isDeletion && change.kind.isCustom && change.targetUID != nil
         guard isSuspended || isDeleted, let sets = kinds.shapes(of: change).before?.podSets,
             sets.contains(where: { isSuspended || $0.count > 0 })
-        else { return false }
-        if !hasOutage { add(.workLost, "stops its pods", isOwnWork: true) }
+        else { return }
+        let isJudged: Bool = hasOutage
+        if !isJudged { add(.workLost, "stops its pods", isOwnWork: true) }
         // KubeRay can also suspend a single group of workers.
-        return isDeleted || (change.after.isSuspended && change.targetUID != nil)
+        guard isDeleted || (change.after.isSuspended && change.targetUID != nil) else { return }
+        let all: [Dependent] = managedDependents()
+        parts = Set(all.map(\.object.objectUID))
+        let serving: [PodView] = all.filter { $0.kind == .pod }.map { PodView($0.object) }.filter(\.isServing)
+        if !isJudged { judgeBudgets(of: serving.map(PodTurnover.Pod.init)) }
+        searchEmptiedServices()
     }
 
     mutating func searchWorkload() {
@@ -281,10 +283,12 @@ extension EffectSearch {
     }
 }
 
-extension TargetChange {
+extension TargetKind {
     /// For a workload: whether no built-in controller runs its pods.
-    var isOfOperator: Bool { !["", "apps", "batch"].contains(kind.group) }
+    var isCustom: Bool { !["", "apps", "batch"].contains(group) }
+}
 
+extension TargetChange {
     /// Whether it lets an autoscaler go lower, which changes no field of the workload.
     var lowersMinimum: Bool { through != nil && state.minReplicasAfter ?? .max < state.minReplicasBefore ?? 0 }
 

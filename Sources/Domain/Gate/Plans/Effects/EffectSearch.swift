@@ -21,6 +21,8 @@ struct EffectSearch {
     /// Whether its pods join a Service that works without them.
     var joinsService: Bool = false
     private(set) var emptiedServices: [EmptiedService] = []
+    /// The UIDs of all that an operator has made for the target; empty unless the change stops that.
+    var parts: Set<String> = []
     /// What other changes must know about this one.
     var transition: PodTransition?
     /// The same for the workloads that a reloader restarts because of it.
@@ -102,16 +104,10 @@ struct EffectSearch {
         default:
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
-            let isStopped: Bool = searchStop()
+            searchStop()
             searchPorts()
-            // A grant lets its agent lose its own pods in any way, and otherwise it can only stop them.
-            let mayBeOwn: Bool =
-                isDeletion || change.after?["replicas"].podCount == 0 || change.state.grantedUIDs != nil
-            if isStopped || (hasOutage && mayBeOwn) {
-                searchEmptiedServices()
-                // They tell whether the workload is still its creator's own.
-                _ = answer(to: .autoscalers)
-            }
+            // They tell whether the workload is still its creator's own.
+            if hasOutage || !parts.isEmpty { _ = answer(to: .autoscalers) }
         }
     }
 
@@ -121,7 +117,7 @@ struct EffectSearch {
         other.state.neighbors = change.state.neighbors
         // Workloads that share a disruption budget restart at the same time.
         other.state.otherTransitions = (change.state.otherTransitions + restarts).filter { !$0.isAbout(other) }
-        (search.decoded, search.found, search.transition) = (DecodedChange(other), [], nil)
+        (search.decoded, search.found, search.transition, search.emptiedServices) = (DecodedChange(other), [], nil, [])
         search.searchWorkload()
         search.searchDependents()
         unasked = search.unasked
@@ -130,13 +126,17 @@ struct EffectSearch {
                 kind: other.kind.name, name: other.target, remaining: search.transition?.remaining ?? .max,
                 generation: other.state.generation, rollout: search.transition?.rollout,
                 restartedTemplate: other.before?["template"]))
-        for other in search.found {
-            let effect: PlannedEffect = other.effect
-            add(
-                effect.type, effect.text, isOutage: effect.isOutage == true, otherOutage: effect.otherOutage,
-                cause: "\(cause), which ",
-                reachesOthers: other.reachesOthers, dependents: effect.dependents, affected: effect.affected,
-                remainingPods: effect.remainingPods)
+        emptiedServices += search.emptiedServices
+        let workload: [RelatedObject] = change.state.neighbors.objects(of: other.kind)
+            .filter { $0.objectUID == other.targetUID }.map { RelatedObject($0, of: other.kind) }
+        for restart in search.found {
+            var effect: PlannedEffect = restart.effect
+            effect.text = "\(cause), which \(effect.text)"
+            if found.contains(where: { $0.effect == effect }) { continue }
+            found.append(
+                FoundEffect(
+                    effect: effect, cause: "\(cause), which ", reachesOthers: restart.reachesOthers,
+                    service: restart.service, readers: workload))
         }
     }
 
@@ -160,10 +160,13 @@ struct EffectSearch {
         }
     }
 
-    /// It is an effect of its own only if the Service has a route, or may not have depended on the workload from the beginning.
+    /// Beside the loss of all pods, it is an effect of its own only if the Service has a route, or may not have depended on the
+    /// workload from the beginning.
     mutating func add(_ service: EmptiedService) {
+        guard !emptiedServices.contains(service) else { return }
         emptiedServices.append(service)
-        guard service.hasComeToDepend(since: service.workloadCreatedAt) || !service.routes.isEmpty else { return }
+        let isImplied: Bool = service.extent != .part && !service.hasComeToDepend(since: service.workloadCreatedAt)
+        guard !isImplied || !service.routes.isEmpty else { return }
         found.append(FoundEffect(effect: service.effect, service: service))
     }
 

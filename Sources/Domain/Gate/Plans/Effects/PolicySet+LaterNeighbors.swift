@@ -17,11 +17,11 @@ extension PolicySet {
             $0.effect.type == .workLost || !$0.isOwnWork
         }
         let unseen: Set<String> = Set(losses.flatMap(\.effect.affected)).subtracting(
-            plan.targetTitles + plan.changes(to: change).flatMap(\.effects).flatMap(\.affected))
+            plan.changes.map(\.targetTitle) + plan.changes(to: change).flatMap(\.effects).flatMap(\.affected))
         return change.state.neighbors.answers.contains { query, answer in
             guard case .found(let objects) = answer else { return false }
             return objects.contains { object in
-                unseen.contains("\(query.kind.kind) \(EffectSearch.name(of: object))")
+                unseen.contains(query.title(of: object))
                     && (release == nil || object.helmRelease != release)
                     && (object.specChangedAt ?? PodView(object).createdAt).map { $0 <= start } != true
             }
@@ -29,10 +29,12 @@ extension PolicySet {
     }
 }
 
-extension PlanStatus {
-    /// Named as in `PlannedEffect.affected`.
-    var targetTitles: [String] { changes.map { "\($0.kind.name) \($0.target)" } }
+extension PlannedChange {
+    /// As in `PlannedEffect.affected` and `FoundEffect.users`.
+    var targetTitle: String { "\(kind.name) \(target)" }
+}
 
+extension PlanStatus {
     func changes(to target: TargetChange) -> [PlannedChange] {
         changes.filter { $0.kind == target.kind && $0.target == target.target }
     }

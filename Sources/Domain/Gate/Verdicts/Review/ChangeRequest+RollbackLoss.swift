@@ -37,9 +37,12 @@ extension ChangeRequest {
                 $0.kind == .service && ($0.uid == nil || $0.updates("/spec/selector"))
             }.map(\.target)
             let needy: EmptiedService? = search.emptiedServices.first {
-                $0.isRouted(since: start)
+                if $0.extent != .stop, FoundEffect(effect: $0.effect).isCovered(by: planned.flatMap(\.effects)) {
+                    return false
+                }
+                return $0.isRouted(since: start)
                     || (!leaving.contains($0.name) && !own.owns($0)
-                        && (isIncomplete || $0.hasComeToDepend(since: start)))
+                        && ((isIncomplete && $0.extent == .stop) || $0.hasComeToDepend(since: start)))
             }
             if let needy, !isGranted { return "its rollback \(needy.effect.text)" }
             // A Service returns to its earlier pods only if they serve, or if the rest of the rollback gives them their labels back.
@@ -49,12 +52,6 @@ extension ChangeRequest {
             let found: FoundEffect? = search.found.first { found in
                 if mustServe, found.effect.isOutage == true { return true }
                 if found.service != nil { return false }
-                // A Service for single pods goes with them if the task has created it.
-                if found.effect.otherOutage == .service,
-                    plan.objectsCreated(before: change).isSuperset(of: found.effect.affected)
-                {
-                    return false
-                }
                 let isOwn: Bool = found.isLossOfAdded(by: change) && own.mayDisconnect(found.peers, in: plan)
                 guard !isOwn, !found.isCovered(by: planned.flatMap(\.effects)) else { return false }
                 return switch found.effect.type {
@@ -78,9 +75,8 @@ extension PlanStatus {
         changes.prefix { $0.kind != change.kind || $0.target != change.target }
     }
 
-    /// Named as in `FoundEffect.users` and `PlannedEffect.affected`.
     fileprivate func objectsCreated(before change: TargetChange) -> Set<String> {
-        Set(changes(before: change).filter { $0.uid == nil }.map { "\($0.kind.name) \($0.target)" })
+        Set(changes(before: change).filter { $0.uid == nil }.map(\.targetTitle))
     }
 }
 

@@ -48,8 +48,16 @@ extension GateInput {
                 {
                     return false
                 }
-                // An object that the plan itself writes can depend on the target only after that write.
-                let accepted: Set<String> = Set(shared + plan.targetTitles.filter(effect.affected.contains))
+                var accepted: Set<String> = Set(shared)
+                // An object that the plan itself writes can depend on the target only after that write. A plan counts its own
+                // budgets from the beginning.
+                if effect.remainingPods == nil {
+                    accepted.formUnion(plan.changes.map(\.targetTitle).filter(effect.affected.contains))
+                }
+                // Whoever has accepted that all pods stop has accepted it for the Services that the plan names.
+                if shown.contains(where: { $0.isOutage == true }) {
+                    accepted.insert(PlannedEffect.OtherOutage.service.rawValue)
+                }
                 return effect.type != .accessGained && decoded.harms.contains(effect)
                     && !found.isCovered(by: shown, or: accepted)
             }

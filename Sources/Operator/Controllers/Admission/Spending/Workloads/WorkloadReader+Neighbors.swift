@@ -72,6 +72,7 @@ extension WorkloadReader {
     }
 
     private func read(_ query: Neighbors.Query) async throws -> Neighbors.Answer {
+        let namespace: String = query.namespace ?? namespace
         let labels: [String] = query.labels.map { "\($0.key)=\($0.value)" }.sorted()
         do {
             if query.isMetadataOnly { return .found(try await client.metadata(of: query.kind, in: namespace)) }
