@@ -72,7 +72,7 @@ METHODS = {
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
         scaled-sibling late-service generated-release late-route hook-beside-surge late-budget late-reader
-        recreated-repair summed-outage released-ordinal
+        recreated-repair summed-outage released-ordinal renamed-server added-sibling
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """

@@ -1220,6 +1220,32 @@ class ChartStory(ReleaseStory):
         tasks = self.admin.send("GET", self.admin.collection("AgentTask", self.name))["items"]
         require("PodDisruptionBudget all" in str(tasks[0]["status"]["plan"]), "the plan omits the budget")
 
+    def renamed_server(self):
+        """Helm deletes a renamed workload before the new one is ready. One approval names that outage, and covers it."""
+        server = self.workload("Deployment", "web", 2, 0)
+        service = make("Service", "web", self.name, spec={"selector": {"role": "web"}, "ports": [{"port": 80}]})
+        self.save(server, service)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        server["metadata"]["name"] = "web-server"
+        server["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(server, service, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        (task,) = self.tasks()
+        require("can leave Service web without" in str(task["status"]["plan"]), "the plan omits the Service")
+
+    def added_sibling(self):
+        """A budget expects the pods of a new workload before they are ready, so it has no room for the next restart."""
+        store, added = self.workload("StatefulSet", "db", 3, 0), self.workload("Deployment", "api", 2, 0)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["db", "api"]}]}
+        budget = make("PodDisruptionBudget", "all", self.name, spec={"maxUnavailable": 1, "selector": selector})
+        self.save(store, budget)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        for item in store, added:
+            item["spec"]["template"]["spec"]["containers"][0]["image"] += "-bad"
+        self.save(store, budget, added, self.hook)
+        self.expect("STATUS: deployed", "upgrade", "web", self.chart)
+        require("PodDisruptionBudget all" in str(self.tasks()[0]["status"]["plan"]), "the plan omits the budget")
+
     def reloaded_set(self):
         """A reloader's restart and a scale-down each leave a ready pod, but not both together."""
         server, settings = self.workload("StatefulSet", "db", 2, 0), make("ConfigMap", "db", self.name, data={"a": "1"})

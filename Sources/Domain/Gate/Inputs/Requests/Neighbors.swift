@@ -49,11 +49,18 @@ package struct Neighbors: Sendable, Hashable {
         case forbidden
     }
 
+    /// The replicas that another change of the same request adds to a workload.
+    struct PlannedPods: Sendable, Hashable {
+        let labels: [String: String]
+        let count: Int
+    }
+
     /// The kinds that are read to see whether they will replace their pods.
     static let podOwners: [TargetKind] = [.deployment, .statefulSet, .daemonSet, .job]
 
     /// Empty for files, which have no cluster to ask.
     package var answers: [Query: Answer] = [:]
+    var plannedPods: [PlannedPods] = []
 
     package init() {}
 

@@ -158,13 +158,16 @@ extension TargetChange {
             ? EffectSearch.mentions(target, in: spec) : EffectSearch.requires(removedKeys, of: target, in: spec)
     }
 
-    /// The deletion of a ConfigMap, the Job of a task or the stop of a workload, with its neighbors as other changes leave them; nil
+    /// The deletion of a ConfigMap, the Job of a task or the change of a workload, with its neighbors as other changes leave them; nil
     /// for any other change.
     package func following(_ others: some Sequence<TargetChange>) -> TargetChange? {
         if Neighbors.podOwners.contains(kind) {
+            var change: TargetChange = self
+            change.state.neighbors.plannedPods = others.compactMap(pods(addedBy:))
             // New labels are compared with the Services as they are, because either write can come first.
             let keepsLabels: Bool = PodView.template(in: before).labels == PodView.template(in: after).labels
-            return operation == .delete || after?["replicas"] == 0 || keepsLabels ? behindServices(of: others) : nil
+            let followsServices: Bool = operation == .delete || after?["replicas"] == 0 || keepsLabels
+            return (followsServices ? change.behindServices(of: others) : nil) ?? change
         }
         guard (kind == .configMap && operation == .delete) || (operation == .run && direct == nil) else { return nil }
         var change: TargetChange = self
@@ -178,6 +181,13 @@ extension TargetChange {
             change.state.neighbors.answers[query] = .found(listed)
         }
         return change
+    }
+
+    private func pods(addedBy other: TargetChange) -> Neighbors.PlannedPods? {
+        let count: Int = (other.after?["replicas"].podCount ?? 0) - (other.before?["replicas"].podCount ?? 0)
+        guard count > 0, other.through == nil, !other.isOnlyInRollback, (other.kind, other.target) != (kind, target)
+        else { return nil }
+        return Neighbors.PlannedPods(labels: PodView.template(in: other.after).labels, count: count)
     }
 
     /// A deleted Service stays among them, because a client can send that deletion last.

@@ -29,7 +29,8 @@ extension EffectSearch {
                 var emptied = emptied(service, losing: lost, extent: extent),
                 !change.isRolledBack(with: service) || (extent == .part && !emptied.routes.isEmpty)
             else { continue }
-            emptied.isCertain = extent != .part && loss?.isCertain != false
+            let getsPods: Bool = change.state.neighbors.plannedPods.contains { selector.selects($0.labels) }
+            emptied.isCertain = extent != .part && loss?.isCertain != false && !getsPods
             add(emptied)
         }
     }

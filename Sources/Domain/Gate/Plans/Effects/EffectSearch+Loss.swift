@@ -131,8 +131,13 @@ extension EffectSearch {
         // The budget also expects the pods of other workloads that are terminating or missing.
         // Without any pod, every such budget is met. It still says that somebody needs the last ones.
         let size: Int? = loss.replicas == 0 && others.isEmpty ? max(ownBefore, loss.pods.count) : loss.replicas
+        // A task waits until the pods of one step are ready, but Helm does not.
+        let added: Int = (change.direct == nil ? [] : change.state.neighbors.plannedPods)
+            .filter { selector.selects($0.labels) }.map(\.count).reduce(0, +)
         let expected: Int =
-            size.map { $0 + max(others.count - future.surplus, reported - ownBefore) }
+            size.map {
+                max($0, (loss.replicas ?? 0) + added) + max(others.count - future.surplus, reported - ownBefore)
+            }
             ?? max(others.count - future.surplus + 1, reported)
         let needed: Int =
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)

@@ -160,14 +160,14 @@ struct EffectSearch {
         }
     }
 
-    /// Beside the loss of all pods, it is an effect of its own only if the Service has a route, or may not have depended on the
-    /// workload from the beginning.
+    /// A Service without routes that has depended on a workload from its beginning is a part of that workload's own work.
     mutating func add(_ service: EmptiedService) {
         guard !emptiedServices.contains(service) else { return }
         emptiedServices.append(service)
-        let isImplied: Bool = service.extent != .part && !service.hasComeToDepend(since: service.workloadCreatedAt)
-        guard !isImplied || !service.routes.isEmpty else { return }
-        found.append(FoundEffect(effect: service.effect, service: service))
+        let isOwnWork: Bool =
+            service.extent == .stop && service.routes.isEmpty
+            && !service.hasComeToDepend(since: service.workloadCreatedAt)
+        found.append(FoundEffect(effect: service.effect, isOwnWork: isOwnWork, service: service))
     }
 
     mutating func markAsCleanup() { isCleanup = true }
