@@ -134,7 +134,7 @@ METHODS = {
         routed-task routing-task routed-pair routed-ports leaving-release
         gateway-routes promoted-copy earlier-route late-traffic stale-plan switched-plan later-neighbors unread-route
         later-reader numbered-port leader-service own-leader later-leader promoted-replica partial-pair added-ordinal
-        foreign-route later-traffic exposed-restart own-ordinals moved-leader
+        foreign-route later-traffic exposed-restart own-ordinals moved-leader unsent-stop
     """,
     "write": """
         daily-total resumed-total later-deadline idle-connections leased-autoscaler later-end left-autoscaler two-leases

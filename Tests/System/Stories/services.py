@@ -285,6 +285,17 @@ class ServiceStory(RepairStory):
         patiently(lambda: self.agent.delete(service))
         self.note = "only the person's Ingress has held the Service and its workload"
 
+    def unsent_stop(self):
+        """A scale-down is admitted when its obstacle is gone. The workload stays the agent's if it never repeats it."""
+        patiently(lambda: self.agent.create(self.serve(role="web")))
+        web, theirs = self.own_server("web"), self.person.create(self.route("theirs"))
+        self.pass_second()
+        name = self.refused(lambda: self.agent.patch(web, {"spec": {"replicas": 0}}), "Ingress theirs")
+        self.person.delete(theirs)
+        until("it is admitted", lambda: self.status(make("AgentTask", name, self.name)).get("admission"), every=1)
+        patiently(lambda: self.agent.delete(web))
+        self.note = "the deletion has needed no person"
+
     def earlier_route(self):
         """A person's Ingress also holds a Service and a workload that are newer than it."""
         theirs, service = self.person.create(self.route("theirs")), self.serve(role="web")

@@ -32,10 +32,18 @@ extension OwnChanges {
             mark(of: change.before) != mark(of: change.after) || size(of: change.before) != size(of: change.after),
             isCreation
         else { return nil }
-        return isUneditedCreation ? step(editName, marking: change.after) : step(takeoverName)
+        return isUneditedCreation
+            ? step(editName, marking: change.after, from: change.state.generation) : step(takeoverName)
     }
 
-    private var ownStates: [History.Step] { creations + steps(of: .revert).filter { $0.unmarkedName == editName } }
+    /// Without an edit that was admitted, but has not been written.
+    private var ownStates: [History.Step] {
+        creations
+            + steps(of: .revert).filter {
+                $0.unmarkedName == editName
+                    && ($0.editedGeneration == nil || $0.editedGeneration != change.state.generation)
+            }
+    }
 
     /// Whether it is larger than the requester has left it, because of a person or of somebody else's autoscaler.
     private var isRaisedByOthers: Bool {
@@ -118,9 +126,12 @@ extension OwnChanges {
 
     var plannedName: String { String("planned \(change.kind.rawValue)/\(change.target)".prefix(400)) }
 
-    func step(_ name: String, marking content: JSONValue?) -> History.Step {
-        let parts: [String?] = [name, mark(of: content), size(of: content).map(String.init)]
-        return step(parts.compactMap(\.self).joined(separator: String(History.Step.markSeparator)))
+    /// - Parameter generation: of the target before an edit.
+    func step(_ name: String, marking content: JSONValue?, from generation: Int64? = nil) -> History.Step {
+        let numbers: [String?] = size(of: content).map { [String($0), generation.map(String.init)] } ?? []
+        return step(
+            ([name, mark(of: content)] + numbers.compactMap(\.self)).joined(
+                separator: String(History.Step.markSeparator)))
     }
 }
 
@@ -144,6 +155,9 @@ extension History.Step {
     /// The replicas that it has given that object.
     fileprivate var markedSize: Int? {
         name?.split(separator: Self.markSeparator).dropFirst(2).first.flatMap { Int($0) }
+    }
+    fileprivate var editedGeneration: Int64? {
+        name?.split(separator: Self.markSeparator).dropFirst(3).first.flatMap { Int64($0) }
     }
     /// An edit of a creation counts too.
     var isOwnCreation: Bool { isOwnChange && name?.hasPrefix("changed ") == false }
