@@ -78,6 +78,70 @@ class RolloutStory(Team):
             self.refused(send, "only ready pod" if is_scale else "last ready pod")
         self.note = "the last ready pods stayed"
 
+    def end_beside(self, item, added, disturb, kept, words):
+        """A lease ends after something has happened to its workload. It keeps so many ready pods, until that is over."""
+        lasting = item["spec"]["replicas"]
+        self.admin.create(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == lasting)
+        target, more = item, {"replicas": lasting + added}
+        if self.plot.kind == "rolling-range":
+            target = self.person.create(self.scaler_of("chat", lasting, lasting))
+            more = {"minReplicas": lasting + added, "maxReplicas": lasting + added}
+        lease = {"annotations": {"interlock.dev/lease": "60s"}}
+        self.write(lambda: self.agent.patch(target, {"metadata": lease, "spec": more}))
+        until("the added pods are ready", lambda: self.status(item).get("readyReplicas") == lasting + added)
+        repair = disturb()
+
+        def is_overdue():
+            ready = len(self.ready_pods("chat"))
+            require(ready >= kept, f"the end has left {ready} ready pods")
+            return any(reason == "LeaseBlocked" and words in text for _, reason, text in self.events())
+
+        until("the end is overdue", is_overdue, 240, every=1)
+        repair()
+        until("it has ended", lambda: self.admin.get(item)["spec"]["replicas"] == lasting, 180, every=1)
+        self.note = "the end has waited for the ready pods"
+
+    def stick(self, item):
+        """Returns what finishes the rollout."""
+        self.set_image(self.agent, item)
+
+        def repair():
+            self.set_image(self.admin, item, 1)
+            # A StatefulSet does not replace a pod that has never been ready.
+            for pod in self.observer.pods.all(self.name):
+                if item["kind"] == "StatefulSet" and pod["spec"]["containers"][0]["image"].endswith("-bad"):
+                    self.admin.delete(make("Pod", pod["metadata"]["name"], self.name))
+
+        return repair
+
+    def rolling_ordinal(self):
+        item = self.workload("StatefulSet", "chat", 1, 0)
+        self.end_beside(item, 1, lambda: self.stick(item), 1, "its rollout has not finished")
+
+    def rolling_budget(self):
+        item = self.workload("Deployment", "chat", 4, 0)
+        spec = {"minAvailable": 4, "selector": item["spec"]["selector"]}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+        self.end_beside(item, 4, lambda: self.stick(item), 4, "PodDisruptionBudget chat requires 4")
+
+    def rolling_range(self):
+        item = self.workload("Deployment", "chat", 1, 0)
+        item["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
+        self.end_beside(item, 2, lambda: self.stick(item), 1, "its rollout has not finished")
+
+    def failed_ordinal(self):
+        """With `Parallel`, a StatefulSet removes its last ready pod beside an unready one."""
+        item = self.workload("StatefulSet", "chat", 1, 0)
+        item["spec"]["podManagementPolicy"] = "Parallel"
+
+        def fail():
+            first = make("Pod", "chat-0", self.name)
+            self.admin.patch(first, image("2-bad")["template"], media="strategic-merge-patch+json")
+            return lambda: self.admin.delete(first)
+
+        self.end_beside(item, 1, fail, 1, "its last ready ones")
+
     def young_pods(self):
         """A second rollout would remove the only ready pod, because it is not yet available."""
         item = self.workload("Deployment", "chat", size=1, gpus=0)

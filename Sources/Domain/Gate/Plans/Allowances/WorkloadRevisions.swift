@@ -45,6 +45,15 @@ package struct WorkloadRevisions: Sendable {
         previous = latest.count == 2 && !isRestored ? latest[0].template : nil
     }
 
+    /// Without a list of ControllerRevisions: the status of a StatefulSet names its present one.
+    init(of workload: JSONValue, replicaSets: [JSONValue]) {
+        guard let name = workload[path: "status", "updateRevision"], let spec = workload["spec"] else {
+            self.init(replicaSets, ownedBy: workload.objectUID)
+            return
+        }
+        self.init([["metadata": ["name": name], "revision": 1, "data": ["spec": spec]]], ownedBy: nil)
+    }
+
     private struct Revision {
         /// As in the labels of its pods.
         let name: String

@@ -34,6 +34,8 @@ package struct LeaseReading: Sendable {
     /// Nil if they are not needed, or if `problem` says why they are unknown.
     package var surroundings: Surroundings?
     package var problem: String?
+    /// For an autoscaler: its workload, with the same objects around that.
+    package var scaled: (workload: JSONValue, surroundings: Surroundings)?
     /// Whether another object with its name, or the new owner of an orphan, has an admission of its own.
     package var isAdmittedAgain: Bool = false
     /// Whether pods of the lease have left the workload or outlived it, and run without an end.

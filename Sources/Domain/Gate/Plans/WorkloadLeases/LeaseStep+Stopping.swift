@@ -56,23 +56,32 @@ extension LeaseStep {
         if reading.isNeighborShrinking, rest["replicas"] != nil, let need = pods.disruptionNeed, need.isShared {
             return wait(because: need.text)
         }
-        var rest: JSONValue = rest
-        guard let wanted = rest["replicas"]?.integerValue, let floor = pods.floor(above: Int(clamping: wanted)) else {
+        // An autoscaler can go down to its minimum as soon as that is back.
+        let fields: [String] = ["replicas", "minReplicas", "maxReplicas"].filter { rest[$0]?.integerValue != nil }
+        guard let field = fields.first, let wanted = rest[field].podCount,
+            let floor = field == "replicas"
+                ? pods.floor(above: wanted) : scaledPods(in: reading)?.floorOfReadyPods(above: wanted)
+        else {
             patch(live, with: rest)
             return noteStop(counts: true)
         }
-        let fewest: Int = floor.replicas
-        if fewest < live.number(at: "spec", "replicas") {
-            rest["replicas"] = fewest.json
+        let (fewest, present): (Int, Int) = (floor.replicas, live.number(at: "spec", field))
+        if fewest < present {
+            var rest: JSONValue = rest
+            for name in fields { rest[name] = max(fewest, rest[name].podCount ?? 0).json }
             // Only the replicas that stay are overdue.
-            if fewest > wanted {
-                let added: Int64 = Int64(live.number(at: "spec", "replicas")) - wanted
-                lease.hourly = lease.hourly?.scaled(by: Int64(fewest) - wanted, over: added)
-            }
+            lease.hourly = lease.hourly?.scaled(by: Int64(fewest - wanted), over: Int64(present - wanted))
             patch(live, with: rest)
-            noteStop(counts: live.number(at: "spec", "replicas") > earlier.ending.sizes["/replicas"] ?? 0)
+            noteStop(counts: Int64(present) > earlier.ending.sizes["/\(field)"] ?? 0)
         }
-        if fewest > wanted { hold(because: floor.text) }
+        if floor.isTemporary, earlier.overdueAt == nil { wait(because: floor.text) } else { hold(because: floor.text) }
+    }
+
+    private func scaledPods(in reading: LeaseReading) -> LeasedPods? {
+        guard let (workload, surroundings) = reading.scaled, let scaled = lease.lease(scaledBy: reading.live) else {
+            return nil
+        }
+        return LeasedPods(of: workload, scaled, among: surroundings)
     }
 
     private mutating func patch(_ live: JSONValue, with spec: JSONValue) {

@@ -1,7 +1,6 @@
 import InterlockAPI
 import JSON
 import KubeCore
-import Text
 
 /// The pods of a leased workload, and what starts them. It follows the UIDs in owner references, because labels can match the
 /// pods of others.
@@ -12,10 +11,10 @@ struct LeasedPods {
     let runningJobs: [JSONValue]
     /// Its unfinished Workloads in Kueue.
     let queued: [JSONValue]
-    private let owners: [JSONValue]
-    private let lease: WorkloadLease
-    private let live: JSONValue
-    private let surroundings: LeaseReading.Surroundings
+    let owners: [JSONValue]
+    let lease: WorkloadLease
+    let live: JSONValue
+    let surroundings: LeaseReading.Surroundings
 
     init(of live: JSONValue, _ lease: WorkloadLease, among surroundings: LeaseReading.Surroundings) {
         (self.live, self.lease, self.surroundings) = (live, lease, surroundings)
@@ -104,7 +103,7 @@ struct LeasedPods {
             ? owners.filter { $0.number(at: "spec", "replicas") > 0 } : []
     }
 
-    private var autoscaler: JSONValue? {
+    var autoscaler: JSONValue? {
         surroundings.autoscalers.first {
             $0["spec"]?.scaleTarget.map { $0.name == lease.name && $0.kind.name == lease.kind.name } == true
         }
@@ -112,7 +111,7 @@ struct LeasedPods {
 
     // MARK: Pods beyond the spec
 
-    private var replicas: Int { live.number(at: "spec", lease.kind == .job ? "parallelism" : "replicas") }
+    var replicas: Int { live.number(at: "spec", lease.kind == .job ? "parallelism" : "replicas") }
 
     /// The pods that the workload's present spec does not explain.
     var surplus: [PodView] {
@@ -143,6 +142,9 @@ struct LeasedPods {
         pod.ordinal - (live["spec"]?.number(at: "ordinals", "start") ?? 0)
     }
 
+    /// The ready pods among the first ones of a StatefulSet.
+    func serving(below position: Int) -> Int { pods.count { $0.isServing && self.position(of: $0) < position } }
+
     /// The surplus pods that Interlock deletes itself, and why it leaves others.
     var removal: (pods: [PodView], obstacle: String?) {
         let running: [PodView] = surplus.filter { $0.deadline == nil }
@@ -164,53 +166,9 @@ struct LeasedPods {
         guard lease.kind == .statefulSet else { return ([], nil) }
         let unready: [PodView] = running.filter { !$0.isServing }
         if unready.count == running.count { return (running, nil) }
-        if replicas > 0, serving(at: replicas) == 0 {
-            return (unready, "the pods that the lease added are its last ready ones")
-        }
-        guard let need = disruptionNeed, serving(at: replicas) < need.pods else { return (running, nil) }
+        if replicas > 0, serving(below: replicas) == 0 { return (unready, Self.lastReady) }
+        guard let need = disruptionNeed, serving(below: replicas) < need.pods else { return (running, nil) }
         return (unready, need.text)
-    }
-
-    // MARK: Disruption budgets
-
-    /// The ready pods that remain with so many replicas. A Deployment removes unready pods first.
-    private func serving(at replicas: Int) -> Int {
-        lease.kind == .statefulSet
-            ? pods.count { $0.isServing && position(of: $0) < replicas } : min(replicas, pods.count(where: \.isServing))
-    }
-
-    /// How many of its ready pods the strictest budget needs. One with a percentage or with `maxUnavailable` shrinks with the
-    /// workload, so only a fixed minimum counts.
-    var disruptionNeed: (pods: Int, isShared: Bool, text: String)? {
-        let all: [PodView] = surroundings.pods.map(PodView.init).filter(\.isServing)
-        let needs: [(pods: Int, isShared: Bool, text: String)] = surroundings.disruptionBudgets.compactMap { budget in
-            let (selector, minimum) = (budget[path: "spec", "selector"], budget.number(at: "spec", "minAvailable"))
-            let own: Int = pods.count { $0.isServing && selector.selects($0.labels) }
-            guard own > 0, minimum > 0 else { return nil }
-            let others: Int = all.count { selector.selects($0.labels) } - own
-            return (
-                min(own, minimum - others), others > 0,
-                "PodDisruptionBudget \(budget.objectName) requires \(NumberText.count(minimum, "ready pod"))"
-            )
-        }
-        return needs.max { $0.pods < $1.pods }
-    }
-
-    /// How far it can shrink toward `wanted`, and why no further; nil if no budget or autoscaler has a say.
-    func floor(above wanted: Int) -> (replicas: Int, text: String)? {
-        let fewest: Int = fewestReplicas(from: wanted)
-        // No autoscaler raises a workload from zero.
-        if let autoscaler, case let least = autoscaler.number(at: "spec", "minReplicas"), fewest > 0, least > fewest {
-            return (least, "HorizontalPodAutoscaler \(autoscaler.objectName) requires \(least) replicas")
-        }
-        return disruptionNeed.map { (fewest, $0.text) }
-    }
-
-    /// The fewest replicas from `wanted` on that leave the disruption budgets their pods.
-    private func fewestReplicas(from wanted: Int) -> Int {
-        guard let need = disruptionNeed, serving(at: wanted) < need.pods else { return wanted }
-        let sizes: [Int] = lease.kind == .statefulSet ? pods.map { position(of: $0) + 1 }.sorted() : [need.pods]
-        return min(replicas, sizes.first { serving(at: $0) >= need.pods } ?? replicas)
     }
 }
 
@@ -220,7 +178,7 @@ extension JSONValue {
 
     func number(at part: String, _ field: String) -> Int { Int(Int32(clamping: self[part]?[field]?.integerValue ?? 0)) }
 
-    fileprivate var objectName: String { self[path: "metadata", "name"]?.stringValue ?? "" }
+    var objectName: String { self[path: "metadata", "name"]?.stringValue ?? "" }
 
     fileprivate var controllerUID: String? {
         self[path: "metadata", "ownerReferences"]?.arrayValue?.first { $0["controller"] == true }?["uid"]?.stringValue

@@ -56,6 +56,18 @@ extension WorkloadLease {
         (stoppedAt, stops, overdueAt, message) = (nil, nil, nil, nil)
     }
 
+    /// The same lease on the workload of its autoscaler; nil unless it is the running lease of one.
+    package func lease(scaledBy autoscaler: JSONValue?) -> WorkloadLease? {
+        let reference: [String: String] = autoscaler?[path: "spec", "scaleTargetRef"].texts ?? [:]
+        guard kind == .horizontalPodAutoscaler, endedAt == nil, let version = reference["apiVersion"],
+            let kindName = reference["kind"], let name = reference["name"]
+        else { return nil }
+        var scaled: WorkloadLease = self
+        (scaled.apiVersion, scaled.name) = (version, name)
+        scaled.kind = ChangeTarget(apiVersion: version, kind: kindName, name: name).kind
+        return scaled
+    }
+
     /// Whether a person or a sync tool seems to have taken the workload over, although the lease does not say so yet.
     package func isTakenOver(_ live: JSONValue) -> Bool { ending.takeover(of: live) != nil }
 

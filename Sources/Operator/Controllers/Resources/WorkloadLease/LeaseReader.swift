@@ -50,13 +50,7 @@ actor LeaseReader {
 
     /// Nil unless the lease is that of an autoscaler. People keep the workload, also if only its autoscaler has a lease.
     nonisolated func workload(scaledBy scaler: JSONValue, _ lease: WorkloadLease) async throws -> JSONValue? {
-        guard lease.kind == .horizontalPodAutoscaler, lease.endedAt == nil,
-            let reference = scaler[path: "spec", "scaleTargetRef"], let version = reference["apiVersion"]?.stringValue,
-            let kind = reference["kind"]?.stringValue, let name = reference["name"]?.stringValue
-        else { return nil }
-        var scaled: WorkloadLease = lease
-        (scaled.apiVersion, scaled.name) = (version, name)
-        scaled.kind = ChangeTarget(apiVersion: version, kind: kind, name: name).kind
+        guard let scaled = lease.lease(scaledBy: scaler) else { return nil }
         do {
             return try await workload(of: scaled)
         } catch let status as Status where status.hasCode(.forbidden, .badRequest) {

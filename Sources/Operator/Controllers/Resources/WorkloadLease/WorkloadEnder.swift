@@ -72,6 +72,9 @@ struct WorkloadEnder: Sendable {
         if LeaseStep.needsSurroundings(lease, of: live, term: term, at: context.now()) {
             if isHeldByHalts { reading.halt = halt(of: live) }
             do {
+                if let scaled, let scaledLease = lease.lease(scaledBy: live), lease.ending.isCreated != true {
+                    reading.scaled = (scaled, try await reader.surroundings(of: scaled, scaledLease))
+                }
                 reading.surroundings = try await reader.surroundings(of: live, lease)
             } catch {
                 reading.problem = reason(error, to: "read its pods and what they depend on")
