@@ -190,6 +190,20 @@ class GrantStory(EndStory):
             require(("lets a reloader restart" in text) == (client is self.person), f"{name}: {text or 'it has passed'}")
         self.note = "only the restart of the person's pod has waited"
 
+    def served_deadline(self):
+        """An earlier deadline stops a Job or a pod as its deletion does, which a person's Service holds."""
+        self.begin(gpus=2)
+        for kind in "Job", "Pod":
+            name = kind.lower()
+            item = self.passes(self.workload(kind, name, 1))
+            until("it is ready", lambda name=name: self.ready_pods(name))
+            self.pass_second()
+            spec = {"selector": {"role": name}, "ports": [{"port": 80}]}
+            self.person.create(make("Service", name, self.name, spec=spec))
+            send = functools.partial(self.agent.patch, item, {"spec": {"activeDeadlineSeconds": 1}})
+            self.refused(send, f"can leave Service {name}")
+        self.note = "both deadlines have waited"
+
     def granted_ordinal(self):
         """A person's Service has come to depend on one pod of the agent's workload."""
         self.begin(gpus=3)

@@ -117,6 +117,45 @@ class OperatorStory(GrantStory):
         self.refused(lambda: self.agent.delete(training), "where PodDisruptionBudget workers requires 1")
         self.note = "the request has named the budget"
 
+    def fewer_workers(self):
+        """A smaller group of workers gets the verdict of a suspension, and concerns no Service of the head."""
+        self.begin(gpus=4)
+        cluster = self.passes(self.training("RayCluster", "own", 2))
+        for name, group in ("head", "headgroup"), ("first", "gpu"), ("second", "gpu"):
+            pod = self.workload("Pod", name, 1, int(group == "gpu"))
+            pod["metadata"]["labels"]["ray.io/group"] = group
+            self.part_of(cluster, pod)
+            until("it is ready", lambda name=name: self.ready_pods(name))
+        self.pass_second()
+        for group in "headgroup", "gpu":
+            spec = {"selector": {"ray.io/group": group}, "ports": [{"port": 80}]}
+            self.person.create(make("Service", group, self.name, spec=spec))
+
+        def resize(size):
+            return self.agent.patch(cluster, {"spec": self.training("RayCluster", "own", size)["spec"]})
+
+        text = self.refusal_of(lambda: resize(0))
+        require("leave Service gpu" in text and "headgroup" not in text, text or "the write has passed")
+        patiently(lambda: resize(1))
+        self.note = "only the last worker has been held"
+
+    def fewer_ranks(self):
+        """The approver of a smaller run, or of an earlier deadline, reads what that stops."""
+        training = self.person.create(self.training("PyTorchJob", "theirs", 2))
+        for name in "ab":
+            pod = self.workload("Pod", "worker", 1, 1)
+            pod["metadata"]["name"] = name
+            self.part_of(training, pod)
+        until("both are ready", lambda: len(self.ready_pods("worker")) == 2)
+        spec = {"minAvailable": 2, "selector": {"matchLabels": {"role": "worker"}}}
+        self.person.create(make("PodDisruptionBudget", "workers", self.name, spec=spec))
+        for patch, words in [
+            ({"pytorchReplicaSpecs": {"Worker": {"replicas": 1}}}, "leaves 1 ready pod where PodDisruptionBudget"),
+            ({"runPolicy": {"activeDeadlineSeconds": 1}}, "can stop its pods"),
+        ]:
+            self.refused(lambda patch=patch: self.agent.patch(training, {"spec": patch}), words)
+        self.note = "both requests have named the loss"
+
     def kept_workers(self):
         """An operator leaves running pods as they are, so a smaller spec frees no room."""
         self.begin(gpus=5)

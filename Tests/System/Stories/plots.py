@@ -83,7 +83,7 @@ METHODS = {
         audited-grant slow-scale-down slow-wake restored-room slow-deletion wider-autoscaler longer-grace deleting-tasks
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
-        granted-reload routed-grant carried-approval borrowed-settings granted-ordinal
+        granted-reload routed-grant carried-approval borrowed-settings granted-ordinal served-deadline
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
@@ -91,7 +91,7 @@ METHODS = {
     """,
     "operator": """
         taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training served-head
-        served-job budgeted-training
+        served-job budgeted-training fewer-workers fewer-ranks
     """,
     "pool": "moved-job earlier-lease",
     "preemption": """
@@ -125,7 +125,7 @@ METHODS = {
         unfinished-recreate late-shortage unsent-scale lowest-ordinal late-stop
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
-        growing-outage deleted-schedule defaulted-container
+        growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

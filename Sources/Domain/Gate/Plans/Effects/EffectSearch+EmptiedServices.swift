@@ -11,7 +11,7 @@ extension EffectSearch {
     /// at them since, a route leads to it, or its other workloads have no ready pod left.
     ///
     /// - Parameter loss: nil if all pods of the target stop, and nothing replaces them.
-    mutating func searchEmptiedServices(in loss: PodLoss? = nil) {
+    mutating func searchEmptiedServices(in loss: PodLoss? = nil, isCertain: Bool) {
         var extent: EmptiedService.Extent = .stop
         if let loss {
             extent = !loss.stopsAll ? .part : loss.cause == .fewerReplicas ? .stop : .restart
@@ -30,7 +30,7 @@ extension EffectSearch {
                 !change.isRolledBack(with: service) || (extent == .part && !emptied.routes.isEmpty)
             else { continue }
             let getsPods: Bool = change.state.neighbors.plannedPods.contains { selector.selects($0.labels) }
-            emptied.isCertain = extent != .part && loss?.isCertain != false && !getsPods
+            emptied.isCertain = isCertain && extent != .part && !getsPods
             add(emptied)
         }
     }

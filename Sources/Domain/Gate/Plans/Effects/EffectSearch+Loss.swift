@@ -37,7 +37,7 @@ extension EffectSearch {
             add(.workLost, text + loss.condition, isOwnWork: loss.cause == .fewerReplicas, isOutage: loss.stopsAll)
         }
         // Last, because the check of a budget waits until nothing is left to read.
-        defer { searchEmptiedServices(in: loss) }
+        defer { searchEmptiedServices(in: loss, isCertain: loss.isCertain) }
         let labels: [String: String]? = change.changesTemplate ? PodView.template(in: change.after).labels : nil
         // A pod can also have got a label at run time, which its replacement lacks.
         let isRelabeled: Bool =

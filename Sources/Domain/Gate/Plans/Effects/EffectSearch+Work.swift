@@ -26,7 +26,7 @@ extension EffectSearch {
             let stop: String = "\(isDeletion ? "stops" : "can stop") a running pod\(remark)"
             add(.workLost, isRestart && !isDeletion ? "restarts a running container" : stop, isOwnWork: true)
             judgeBudgets(of: pod.isReady ? [PodTurnover.Pod(labels: change.labels)] : [])
-            return isDeletion && pod.isReady ? searchEmptiedServices() : ()
+            return pod.isReady ? searchEmptiedServices(isCertain: isDeletion) : ()
         }
         guard pod.isReady else { return }
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
@@ -81,7 +81,9 @@ extension EffectSearch {
                 of: all.filter(\.isServing).map(PodTurnover.Pod.init),
                 keeping: isDeletion || isSuspended || hasEarlierDeadline
                     ? 0 : change.after?["parallelism"].podCount ?? 0)
-            if stopsAll, all.contains(where: \.isServing) { searchEmptiedServices() }
+            if stopsAll || hasEarlierDeadline, all.contains(where: \.isServing) {
+                searchEmptiedServices(isCertain: stopsAll)
+            }
         } else if isDeletion, all.allSatisfy(\.isUnstarted), status["succeeded"] == nil, status["failed"] == nil,
             change.before?["suspend"] != true
         {
@@ -155,24 +157,6 @@ extension EffectSearch {
     }
 
     // MARK: Workloads with replicas
-
-    /// For a suspension, and for the deletion of an operator's kind, whose status may not count any pods.
-    mutating func searchStop() {
-        let isSuspended: Bool = decoded.contentDifferences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
-        let isDeleted: Bool = isDeletion && change.kind.isCustom && change.targetUID != nil
-        guard isSuspended || isDeleted, let sets = kinds.shapes(of: change).before?.podSets,
-            sets.contains(where: { isSuspended || $0.count > 0 })
-        else { return }
-        let isJudged: Bool = hasOutage
-        if !isJudged { add(.workLost, "stops its pods", isOwnWork: true) }
-        // KubeRay can also suspend a single group of workers.
-        guard isDeleted || (change.after.isSuspended && change.targetUID != nil) else { return }
-        let all: [Dependent] = managedDependents()
-        parts = Set(all.map(\.object.objectUID))
-        let serving: [PodView] = all.filter { $0.kind == .pod }.map { PodView($0.object) }.filter(\.isServing)
-        if !isJudged { judgeBudgets(of: serving.map(PodTurnover.Pod.init)) }
-        searchEmptiedServices()
-    }
 
     mutating func searchWorkload() {
         guard isDeletion || change.before != change.after || change.lowersMinimum else { return }
@@ -281,11 +265,6 @@ extension EffectSearch {
             )
         }
     }
-}
-
-extension TargetKind {
-    /// For a workload: whether no built-in controller runs its pods.
-    var isCustom: Bool { !["", "apps", "batch"].contains(group) }
 }
 
 extension TargetChange {

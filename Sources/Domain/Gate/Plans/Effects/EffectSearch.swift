@@ -21,7 +21,7 @@ struct EffectSearch {
     /// Whether its pods join a Service that works without them.
     var joinsService: Bool = false
     private(set) var emptiedServices: [EmptiedService] = []
-    /// The UIDs of all that an operator has made for the target; empty unless the change stops that.
+    /// The UIDs of all that an operator has made for the target; empty unless the change stops pods.
     var parts: Set<String> = []
     /// What other changes must know about this one.
     var transition: PodTransition?

@@ -1,0 +1,96 @@
+import InterlockAPI
+import JSON
+import KubeCore
+
+/// The status of an operator's kind may not count any pods, so owner references have to show which ones a change stops.
+extension EffectSearch {
+    /// For a deletion, a suspension, an earlier deadline, and smaller groups of workers.
+    mutating func searchStop() {
+        let shapes = kinds.shapes(of: change)
+        guard let sets = shapes.before?.podSets else { return }
+        let differences: [FieldDifference] = decoded.contentDifferences
+        let isSuspended: Bool = differences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
+        let isLive: Bool = change.kind.isCustom && change.targetUID != nil && sets.contains { $0.count > 0 }
+        let endsEarlier: Bool =
+            isLive && !isDeletion
+            && differences.contains {
+                $0.path.hasSuffix("/activeDeadlineSeconds")
+                    && $0.to?.integerValue ?? .max < $0.from?.integerValue ?? .max
+            }
+        let stopsAll: Bool = isLive && (isDeletion || (isSuspended && change.after.isSuspended))
+        let isJudged: Bool = hasOutage
+        if !isJudged, stopsAll || endsEarlier || (isSuspended && !sets.isEmpty) {
+            add(.workLost, stopsAll || isSuspended ? "stops its pods" : "can stop its pods", isOwnWork: true)
+        }
+        if stopsAll || endsEarlier {
+            let serving: [PodView] = servingParts()
+            if !isJudged { judgeBudgets(of: serving.map(PodTurnover.Pod.init)) }
+            return searchEmptiedServices(isCertain: stopsAll)
+        }
+        // `searchWorkload` judges a kind that reports ready replicas. An operator ignores some sizes, such as a minimum without autoscaling.
+        guard isLive, change.state.status?["readyReplicas"] == nil, let next = shapes.after?.podSets,
+            next.count != sets.count
+                || zip(sets, next).contains(where: { $1.count < $0.count || $1.minCount < $0.minCount })
+        else { return }
+        let shrinking: [[String]: [FieldDifference]] = Dictionary(grouping: differences.filter(\.stopsOrShrinks)) {
+            PlanPath($0.path).steps.dropLast()
+        }
+        guard !shrinking.isEmpty else { return }
+        let serving: [PodView] = servingParts()
+        var (stopped, lost, size): ([PodView], Int, Int) = ([], 0, 0)
+        for steps in shrinking.keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+            let group = WorkerGroup(at: steps, of: change.before, among: serving)
+            let loss: (pods: Int, size: Int) = group.loss(through: shrinking[steps] ?? [])
+            guard loss.pods > 0 else { continue }
+            stopped += group.pods.filter { pod in !stopped.contains { $0.uid == pod.uid } }
+            (lost, size) = (min(lost + loss.pods, stopped.count), size + loss.size)
+        }
+        guard lost > 0 else { return }
+        judge(
+            PodLoss(
+                cause: .fewerReplicas, kind: change.kind, pods: serving.map(PodTurnover.Pod.init),
+                turnover: PodTurnover(stopping: stopped.map(PodTurnover.Pod.init), remaining: serving.count - lost),
+                baseline: PodTurnover(stopping: [], remaining: serving.count), replicas: size))
+    }
+
+    private mutating func servingParts() -> [PodView] {
+        let all: [Dependent] = managedDependents()
+        parts = Set(all.map(\.object.objectUID))
+        return all.filter { $0.kind == .pod }.map { PodView($0.object) }.filter(\.isServing)
+    }
+}
+
+/// A part of an operator's spec with its own size, such as a worker group of Ray or a role of Kubeflow.
+private struct WorkerGroup {
+    /// Its ready pods, or all of the workload's if nothing tells them apart.
+    let pods: [PodView]
+    private let podsPerReplica: Int
+
+    init(at steps: [String], of spec: JSONValue?, among serving: [PodView]) {
+        let group: JSONValue? = steps.dropFirst().reduce(spec) { value, step in
+            value.flatMap { PlanPath.member(step, of: $0) }
+        }
+        podsPerReplica = max(1, group?["numOfHosts"].podCount ?? 1)
+        // Operators label each pod with the name of its group.
+        let name: String = ((group?["groupName"] ?? group?["name"])?.stringValue ?? steps.last ?? "").lowercased()
+        let named: [PodView] = serving.filter { $0.labels.values.contains { $0.lowercased() == name } }
+        let labels: [String: String] = PodView.template(in: group).labels
+        let alike: [PodView] = serving.filter { labels.selects($0.labels) }
+        // The head of a Ray cluster is in no group that has a size.
+        let workers: [PodView] = serving.filter { $0.label("ray.io/node-type") != "head" }
+        pods = [named, alike].first { !$0.isEmpty } ?? workers
+    }
+
+    /// The most ready pods that it loses, and its size afterward. An operator need not remove its unready pods first.
+    func loss(through fields: [FieldDifference]) -> (pods: Int, size: Int) {
+        let size: Int = (fields.map { $0.to.podCount ?? 0 }.min() ?? 0) * podsPerReplica
+        let replicas: FieldDifference? = fields.first { $0.path.hasSuffix("/replicas") }
+        let removed: Int = ((replicas?.from.podCount ?? 0) - (replicas?.to.podCount ?? 0)) * podsPerReplica
+        return (min(pods.count, max(removed, pods.count - size)), size)
+    }
+}
+
+extension TargetKind {
+    /// For a workload: whether no built-in controller runs its pods.
+    var isCustom: Bool { !["", "apps", "batch"].contains(group) }
+}
