@@ -187,7 +187,7 @@ class GrantStory(EndStory):
             self.write(functools.partial(client.create, item))
             until("it is ready", lambda item=item: self.status(item).get("readyReplicas"))
             text = self.refusal_of(functools.partial(self.agent.patch, settings, {"data": {"a": "2"}}))
-            require(("lets a reloader restart" in text) == (client is self.person), f"{name}: {text or 'it has passed'}")
+            require(("lets a reloader restart" in text) == (client is self.person), text or f"{name} has passed")
         self.note = "only the restart of the person's pod has waited"
 
     def served_deadline(self):

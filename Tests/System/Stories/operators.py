@@ -1,5 +1,6 @@
 """An agent trains with the kinds of operators. No operator runs, so the stories create the pods that they need."""
 
+import functools
 import time
 
 from api import Refusal, documents, make, require, until
@@ -138,6 +139,31 @@ class OperatorStory(GrantStory):
         require("leave Service gpu" in text and "headgroup" not in text, text or "the write has passed")
         patiently(lambda: resize(1))
         self.note = "only the last worker has been held"
+
+    def two_groups(self):
+        """A maximum of zero also empties a group. The pods of one that is empty count as gone before they are."""
+        self.begin(gpus=4)
+        cluster = self.training("RayCluster", "own")
+        (group,) = cluster["spec"]["workerGroupSpecs"]
+        cluster["spec"]["workerGroupSpecs"] = [group | {"groupName": name, "maxReplicas": 2} for name in "ab"]
+        cluster = self.passes(cluster)
+        for name in "ab":
+            pod = self.workload("Pod", name, 1, 1)
+            pod["metadata"]["labels"] |= {"ray.io/group": name, "ray.io/node-type": "worker"}
+            self.part_of(cluster, pod)
+            until("it is ready", lambda name=name: self.ready_pods(name))
+        self.pass_second()
+        spec = {"selector": {"ray.io/node-type": "worker"}, "ports": [{"port": 80}]}
+        self.person.create(make("Service", "workers", self.name, spec=spec))
+
+        def empty(index, field):
+            operation = {"op": "replace", "path": f"/spec/workerGroupSpecs/{index}/{field}", "value": 0}
+            return functools.partial(self.agent.patch, cluster, [operation], media="json-patch+json")
+
+        patiently(empty(0, "replicas"))
+        for field in "replicas", "maxReplicas":
+            self.refused(empty(1, field), "Service workers without a ready pod")
+        self.note = "the last worker has stayed"
 
     def fewer_ranks(self):
         """The approver of a smaller run, or of an earlier deadline, reads what that stops."""

@@ -91,7 +91,7 @@ METHODS = {
     """,
     "operator": """
         taken-training leased-workers kept-workers ended-training raised-part shown-values deleted-training served-head
-        served-job budgeted-training fewer-workers fewer-ranks
+        served-job budgeted-training fewer-workers fewer-ranks two-groups
     """,
     "pool": "moved-job earlier-lease",
     "preemption": """
@@ -126,6 +126,7 @@ METHODS = {
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
+        leased-ranges
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -1221,7 +1221,7 @@ class ChartStory(ReleaseStory):
         require("PodDisruptionBudget all" in str(tasks[0]["status"]["plan"]), "the plan omits the budget")
 
     def renamed_server(self):
-        """Helm deletes a renamed workload before the new one is ready. One approval names that outage, and covers it."""
+        """Helm deletes a renamed workload before the new one is ready. One approval names and covers that outage."""
         server = self.workload("Deployment", "web", 2, 0)
         service = make("Service", "web", self.name, spec={"selector": {"role": "web"}, "ports": [{"port": 80}]})
         self.save(server, service)

@@ -79,7 +79,7 @@ class RolloutStory(Team):
         self.note = "the last ready pods stayed"
 
     def end_beside(self, item, added, disturb, kept, words):
-        """A lease ends after something has happened to its workload. It keeps so many ready pods, until that is over."""
+        """The end of a lease keeps so many ready pods until what has happened to the workload is repaired."""
         lasting = item["spec"]["replicas"]
         self.admin.create(item)
         until("it is ready", lambda: self.status(item).get("readyReplicas") == lasting)
@@ -129,6 +129,26 @@ class RolloutStory(Team):
         item = self.workload("Deployment", "chat", 1, 0)
         item["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
         self.end_beside(item, 2, lambda: self.stick(item), 1, "its rollout has not finished")
+
+    def leased_ranges(self):
+        """The leases of two autoscalers end together, and their workloads share a disruption budget."""
+        items = [self.server(name, 1, gpus=0) for name in "ab"]
+        scalers = [self.person.create(self.scaler_of(name, 1)) for name in "ab"]
+        lease = {"annotations": {"interlock.dev/lease": "60s"}}
+        more = {"metadata": lease, "spec": {"minReplicas": 3, "maxReplicas": 3}}
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["a", "b"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 3, "selector": selector}))
+        for scaler in scalers:
+            self.write(functools.partial(self.agent.patch, scaler, more))
+        until("all are ready", lambda: all(self.status(item).get("readyReplicas") == 3 for item in items))
+
+        def is_overdue():
+            sizes = [self.admin.get(scaler)["spec"]["minReplicas"] for scaler in scalers]
+            require(sum(sizes) >= 3, f"the end has left {sizes} replicas")
+            return sum(sizes) == 3 and any(reason == "LeaseBlocked" for _, reason, _ in self.events())
+
+        until("one end is overdue", is_overdue, 240, every=1)
+        self.note = "the budget held"
 
     def failed_ordinal(self):
         """With `Parallel`, a StatefulSet removes its last ready pod beside an unready one."""

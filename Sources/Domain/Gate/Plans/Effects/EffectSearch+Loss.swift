@@ -131,9 +131,10 @@ extension EffectSearch {
         // The budget also expects the pods of other workloads that are terminating or missing.
         // Without any pod, every such budget is met. It still says that somebody needs the last ones.
         let size: Int? = loss.replicas == 0 && others.isEmpty ? max(ownBefore, loss.pods.count) : loss.replicas
+        let planned: Int = change.state.neighbors.plannedPods.filter { selector.selects($0.labels) }.map(\.count)
+            .reduce(0, +)
         // A task waits until the pods of one step are ready, but Helm does not.
-        let added: Int = (change.direct == nil ? [] : change.state.neighbors.plannedPods)
-            .filter { selector.selects($0.labels) }.map(\.count).reduce(0, +)
+        let added: Int = change.direct == nil ? 0 : planned
         let expected: Int =
             size.map {
                 max($0, (loss.replicas ?? 0) + added) + max(others.count - future.surplus, reported - ownBefore)
@@ -143,7 +144,7 @@ extension EffectSearch {
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
         guard left < needed, unasked.isEmpty else { return }
-        let leaves: String = loss.isExact && loss.cause != .rollout ? "leaves" : "can leave"
+        let leaves: String = loss.isExact && loss.cause != .rollout && planned == 0 ? "leaves" : "can leave"
         add(
             .workLost,
             "\(leaves) \(NumberText.count(max(0, left), "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)",

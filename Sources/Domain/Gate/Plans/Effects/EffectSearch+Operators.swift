@@ -32,7 +32,7 @@ extension EffectSearch {
             next.count != sets.count
                 || zip(sets, next).contains(where: { $1.count < $0.count || $1.minCount < $0.minCount })
         else { return }
-        let shrinking: [[String]: [FieldDifference]] = Dictionary(grouping: differences.filter(\.stopsOrShrinks)) {
+        let shrinking: [[String]: [FieldDifference]] = Dictionary(grouping: differences.filter(\.lowersSize)) {
             PlanPath($0.path).steps.dropLast()
         }
         guard !shrinking.isEmpty else { return }
@@ -46,6 +46,12 @@ extension EffectSearch {
             (lost, size) = (min(lost + loss.pods, stopped.count), size + loss.size)
         }
         guard lost > 0 else { return }
+        // The operator may not have removed the pods of an earlier write to another group.
+        for group in WorkerGroup.siblings(of: Set(shrinking.keys), in: change.after, among: serving)
+        where group.surplus > 0 {
+            stopped += group.pods.filter { pod in !stopped.contains { $0.uid == pod.uid } }
+            lost = min(lost + group.surplus, stopped.count)
+        }
         judge(
             PodLoss(
                 cause: .fewerReplicas, kind: change.kind, pods: serving.map(PodTurnover.Pod.init),
@@ -64,12 +70,12 @@ extension EffectSearch {
 private struct WorkerGroup {
     /// Its ready pods, or all of the workload's if nothing tells them apart.
     let pods: [PodView]
+    /// The ready pods beyond its size; zero if nothing tells its pods apart.
+    let surplus: Int
     private let podsPerReplica: Int
 
     init(at steps: [String], of spec: JSONValue?, among serving: [PodView]) {
-        let group: JSONValue? = steps.dropFirst().reduce(spec) { value, step in
-            value.flatMap { PlanPath.member(step, of: $0) }
-        }
+        let group: JSONValue? = Self.value(at: steps, of: spec)
         podsPerReplica = max(1, group?["numOfHosts"].podCount ?? 1)
         // Operators label each pod with the name of its group.
         let name: String = ((group?["groupName"] ?? group?["name"])?.stringValue ?? steps.last ?? "").lowercased()
@@ -79,6 +85,26 @@ private struct WorkerGroup {
         // The head of a Ray cluster is in no group that has a size.
         let workers: [PodView] = serving.filter { $0.label("ray.io/node-type") != "head" }
         pods = [named, alike].first { !$0.isEmpty } ?? workers
+        let size: Int? =
+            group?["suspend"] == true ? 0 : ["replicas", "maxReplicas"].compactMap { group?[$0].podCount }.min()
+        surplus = max(0, named.count - (size ?? named.count) * podsPerReplica)
+    }
+
+    /// The other groups of the lists or maps that contain those at these places.
+    static func siblings(of places: Set<[String]>, in spec: JSONValue?, among serving: [PodView]) -> [WorkerGroup] {
+        let changed: [JSONValue?] = places.map { value(at: $0, of: spec) }
+        return Set(places.map { Array($0.dropLast()) }).flatMap { parent -> [WorkerGroup] in
+            let container: JSONValue? = value(at: parent, of: spec)
+            let keys: [String] =
+                container?.arrayValue?.indices.map(String.init) ?? container?.objectValue?.map(\.key) ?? []
+            return keys.map { parent + [$0] }.filter { !changed.contains(value(at: $0, of: spec)) }
+                .map { WorkerGroup(at: $0, of: spec, among: serving) }
+        }
+    }
+
+    /// - Parameter steps: begin with `spec`.
+    private static func value(at steps: [String], of spec: JSONValue?) -> JSONValue? {
+        steps.dropFirst().reduce(spec) { value, step in value.flatMap { PlanPath.member(step, of: $0) } }
     }
 
     /// The most ready pods that it loses, and its size afterward. An operator need not remove its unready pods first.
@@ -87,6 +113,13 @@ private struct WorkerGroup {
         let replicas: FieldDifference? = fields.first { $0.path.hasSuffix("/replicas") }
         let removed: Int = ((replicas?.from.podCount ?? 0) - (replicas?.to.podCount ?? 0)) * podsPerReplica
         return (min(pods.count, max(removed, pods.count - size)), size)
+    }
+}
+
+extension FieldDifference {
+    /// Also for a maximum that is new or zero, which only the description of the kind can interpret.
+    fileprivate var lowersSize: Bool {
+        stopsOrShrinks || (path.hasSuffix("/maxReplicas") && to?.integerValue ?? .max < from?.integerValue ?? .max)
     }
 }
 

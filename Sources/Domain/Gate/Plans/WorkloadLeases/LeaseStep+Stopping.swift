@@ -53,14 +53,14 @@ extension LeaseStep {
         // Each further round would only disrupt the owner's pods.
         if isContested { return hold(because: Self.contested) }
         guard let pods else { return wait(because: reading.problem) }
-        if reading.isNeighborShrinking, rest["replicas"] != nil, let need = pods.disruptionNeed, need.isShared {
-            return wait(because: need.text)
-        }
         // An autoscaler can go down to its minimum as soon as that is back.
         let fields: [String] = ["replicas", "minReplicas", "maxReplicas"].filter { rest[$0]?.integerValue != nil }
+        let shrinking: LeasedPods? = fields.isEmpty ? nil : fields.first == "replicas" ? pods : scaledPods(in: reading)
+        if reading.isNeighborShrinking, let need = shrinking?.disruptionNeed, need.isShared {
+            return wait(because: need.text)
+        }
         guard let field = fields.first, let wanted = rest[field].podCount,
-            let floor = field == "replicas"
-                ? pods.floor(above: wanted) : scaledPods(in: reading)?.floorOfReadyPods(above: wanted)
+            let floor = field == "replicas" ? pods.floor(above: wanted) : shrinking?.floorOfReadyPods(above: wanted)
         else {
             patch(live, with: rest)
             return noteStop(counts: true)

@@ -18,12 +18,20 @@ extension LeasedPods {
     /// How many of its ready pods the strictest budget needs. One with a percentage or with `maxUnavailable` shrinks with the
     /// workload, so only a fixed minimum counts.
     var disruptionNeed: (pods: Int, isShared: Bool, text: String)? {
-        let all: [PodView] = surroundings.pods.map(PodView.init).filter(\.isServing)
+        let uids: Set<String?> = Set(pods.map(\.uid))
+        let present: [PodView] = surroundings.pods.map(PodView.init).filter { $0.isServing && !uids.contains($0.uid) }
+        // The autoscaler of another workload acts some time after the end of its own lease.
+        let lasting: [PodView] = surroundings.autoscalers.reduce(present) { pods, scaler in
+            guard let target = scaler["spec"]?.scaleTarget else { return pods }
+            let least: Int = scaler[path: "spec", "minReplicas"].podCount ?? 1
+            return PodTransition(kind: target.kind.name, name: target.name, remaining: least).applied(
+                to: pods, sparing: nil)
+        }
         let needs: [(pods: Int, isShared: Bool, text: String)] = surroundings.disruptionBudgets.compactMap { budget in
             let (selector, minimum) = (budget[path: "spec", "selector"], budget.number(at: "spec", "minAvailable"))
             let own: Int = pods.count { $0.isServing && selector.selects($0.labels) }
             guard own > 0, minimum > 0 else { return nil }
-            let others: Int = all.count { selector.selects($0.labels) } - own
+            let others: Int = lasting.count { $0.isServing && selector.selects($0.labels) }
             return (
                 min(own, minimum - others), others > 0,
                 "PodDisruptionBudget \(budget.objectName) requires \(NumberText.count(minimum, "ready pod"))"
