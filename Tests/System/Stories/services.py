@@ -547,7 +547,7 @@ class ServiceStory(RepairStory):
         self.note = "each restart has needed another approval"
 
     def exposed_restart(self):
-        """One approval covers a task that gives a workload a Service and then restarts its only pod, and the rollback."""
+        """One approval covers a task that exposes a workload and then restarts its only pod, and its rollback."""
         item = self.server("web", 1, kind="StatefulSet", gpus=0)
         self.pass_second()
         message = self.roll_back(change_of(self.serve(role="web")), change_of(item) | {"spec": image(2)})

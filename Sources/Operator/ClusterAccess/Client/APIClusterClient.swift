@@ -1,3 +1,4 @@
+import Gate
 import InterlockAPI
 import JSON
 import KubeClient
@@ -7,7 +8,7 @@ import Providers
 /// The controllers' client for a real API server.
 public struct APIClusterClient: ClusterClient {
     /// The field manager of statuses.
-    package static let manager = "interlock"
+    package static let manager: String = FieldManager.controller
 
     private let client: APIClient
     /// Whether the writes are a user's. Unlike the controller's, they have to name their author.
