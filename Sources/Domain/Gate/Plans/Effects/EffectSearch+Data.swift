@@ -161,7 +161,7 @@ extension TargetChange {
     /// The deletion of a ConfigMap, the Job of a task or the change of a workload, with its neighbors as other changes leave them; nil
     /// for any other change.
     package func following(_ others: some Sequence<TargetChange>) -> TargetChange? {
-        if Neighbors.podOwners.contains(kind) {
+        if Neighbors.podOwners.contains(kind), operation != .run {
             var change: TargetChange = self
             change.state.neighbors.plannedPods = others.compactMap(pods(addedBy:))
             // New labels are compared with the Services as they are, because either write can come first.
