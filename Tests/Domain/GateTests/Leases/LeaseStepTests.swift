@@ -69,6 +69,20 @@ struct LeaseStepTests {
         #expect(world.lease.summary.contains("last ready"))
     }
 
+    @Test("an end expects a rollout until a StatefulSet's status has seen its spec")
+    func unobservedTemplate() {
+        var world = LeaseWorld(lasting: 1)
+        let labels: JSONValue = ["metadata": ["labels": ["controller-revision-hash": "old"]]]
+        world.around.pods = world.around.pods.map { $0.merging(patch: labels) }
+        world.live["metadata"]?["generation"] = 2
+        world.live["status"] = ["observedGeneration": 1, "updateRevision": "old"]
+        world.reachEnd()
+        #expect(world.replicas == 4)
+        world.live["status"]?["observedGeneration"] = 2
+        world.step()
+        #expect(world.replicas == 1)
+    }
+
     @Test("no end deletes a volume")
     func volumes() {
         var world = LeaseWorld()

@@ -45,13 +45,15 @@ package struct WorkloadRevisions: Sendable {
         previous = latest.count == 2 && !isRestored ? latest[0].template : nil
     }
 
-    /// Without a list of ControllerRevisions: the status of a StatefulSet names its present one.
+    /// Without a list of ControllerRevisions: the status of a StatefulSet names its present one. An outdated status can name the
+    /// one before, so then no pod counts as updated.
     init(of workload: JSONValue, replicaSets: [JSONValue]) {
         guard let name = workload[path: "status", "updateRevision"], let spec = workload["spec"] else {
             self.init(replicaSets, ownedBy: workload.objectUID)
             return
         }
-        self.init([["metadata": ["name": name], "revision": 1, "data": ["spec": spec]]], ownedBy: nil)
+        let present: JSONValue = WorkloadState(of: workload).isStatusCurrent ? name : "(unobserved)"
+        self.init([["metadata": ["name": present], "revision": 1, "data": ["spec": spec]]], ownedBy: nil)
     }
 
     private struct Revision {
