@@ -143,6 +143,17 @@ struct TurnoverTests {
         #expect(try Live(kind, pods: ["bad"]).decide(new) == .allow)
     }
 
+    @Test("a scale-down waits while a rollout can get its first ready pod", arguments: ["Deployment", "StatefulSet"])
+    func firstReadyPod(kind: String) throws {
+        var live = try Live(kind, pods: ["bad", "bad", "new"], revisions: ["bad", "new"])
+        live.object["status"]?["readyReplicas"] = 0
+        live.world.neighbors?[2]["status"] = ["phase": "Pending"]
+        #expect(live.loss(["replicas": 1]).contains("the first pods of its rollout"))
+        #expect(live.decide(["replicas": 4]) == .allow && live.decide(Live.template("next")) == .allow)
+        live.world.neighbors?[2]["status"]?["conditions"] = [["type": "PodScheduled", "reason": "Unschedulable"]]
+        #expect(live.decide(["replicas": 1]) == .allow)
+    }
+
     @Test("of two writes, the one that stops the pods waits")
     func twoSteps() throws {
         #expect(try Live("Deployment", pods: ["old", "bad"], ["replicas": 1]).decide(recreate) == .requireApproval)

@@ -191,8 +191,12 @@ extension EffectSearch {
         }
     }
 
-    /// A StatefulSet repairs its highest ordinals first, and those are the ones that its autoscaler removes a moment later.
+    /// The pods that a rollout repairs first can become ready before a scale-down acts, which need not spare them. A StatefulSet
+    /// both repairs and removes its highest ordinals first.
     private mutating func searchLateScaleDown(of live: LivePods) {
+        if live.awaitsNewPods, change.through == nil, !change.changesTemplate, lowers("replicas") {
+            return add(.workLost, "can stop the first pods of its rollout as they become ready", isOwnWork: true)
+        }
         guard change.kind == .statefulSet, live.hasOutdated else { return }
         let written: Int? = change.after?["replicas"].podCount
         let (size, most): (Int?, Int?) =

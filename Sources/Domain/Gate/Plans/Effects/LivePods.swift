@@ -14,6 +14,8 @@ struct LivePods {
     private var young: Int = 0
     /// See `WorkloadRevisions.totalOfPair`.
     private var totalOfPair: Int?
+    /// Whether a rollout is under way whose pods have shown no failure, so that one can become ready at any moment.
+    private(set) var awaitsNewPods: Bool = false
 
     /// For a workload whose status is all that is known, or needs to be: so many ready pods of its present template.
     init(ready count: Int, of change: TargetChange) {
@@ -31,6 +33,10 @@ struct LivePods {
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
         totalOfPair = revisions.totalOfPair(with: before)
+        awaitsNewPods =
+            pods.contains { !before.contains($0.revision) }
+            && RolloutStrategy(of: change.kind, change.before, replicas: replicas).replacesPods
+            && !found.contains { $0.isActive && before.contains($0.revision ?? "") && $0.isStuck }
         let waits: Bool = change.before?["minReadySeconds"].podCount ?? 0 > 0
         if change.kind == .deployment, waits || revisions.haveMinReadySeconds {
             let isKnown: Bool = change.state.isStatusCurrent || !waits

@@ -44,6 +44,13 @@ extension PodView {
         }
     }
 
+    /// Whether it has failed to be scheduled, to start, or to keep running.
+    var isStuck: Bool {
+        let reasons: [String] = containers.compactMap { $0[path: "state", "waiting", "reason"]?.stringValue }
+        return object["status"]?["conditions"]?.arrayValue?.contains { $0["reason"] == "Unschedulable" } == true
+            || !crashes.isEmpty || reasons.contains { !["ContainerCreating", "PodInitializing"].contains($0) }
+    }
+
     static func time(_ value: JSONValue?) -> Timestamp? {
         value?.stringValue.flatMap(Timestamp.init(parsing:))
     }
