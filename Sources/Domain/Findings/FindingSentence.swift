@@ -75,7 +75,7 @@ package struct FindingSentence: Sendable {
         case .scaleHistoryIncomplete(let target, let window):
             "\(target) was scaled so often within \(window) that its smallest size is unknown, so \(bound) cannot be checked; try again after a period without changes"
         case .surgeExceedsGPUs(let found, let limit, let name):
-            "through this change, an unfinished rollout, an autoscaler or a schedule, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
+            "through this change, an unfinished rollout, a reloader, an autoscaler or a schedule, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
         case .preemptsPods(let priorityClass, let pods):
             "new pods \(priorityClass.isEmpty ? "that name no priority class" : "with the priority class \(priorityClass)") may find no room, and can then preempt up to \(NumberText.count(pods, "running pod")) of other workloads"
         case .tooManyGPUs(let scope, let before, let found, let limit):
@@ -158,7 +158,7 @@ package struct FindingSentence: Sendable {
         case .leaseWouldNotEnd(let target, let cause): "this change of \(target) conflicts with a lease: \(cause)"
         case .leaseNotPossible(let target, let cause): "\(target) cannot have a lease: \(cause)"
         case .grantCeilingExceeded(let grant, let resource, let found, let limit):
-            "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); let some finish or delete some, and wait until their pods are gone"
+            "your workloads under grant \(grant) would have \(found) \(resource) at a time, and it allows \(limit); request fewer, or let others finish or delete them, and wait until their pods are gone"
         case .grantSpent(let grant, let limit, let currency, let until):
             "the \(limit.text) \(currency) of grant \(grant) are spent or assumed to be, so you can start no more GPUs until \(until); request a new grant"
         case .surgeExceedsGrant(let grant, let found, let limit):

@@ -632,6 +632,31 @@ class RolloutStory(Team):
     def hidden_gpus(self):
         self.injected_gpus(gpus=0)
 
+    def moved_ordinals(self):
+        """A move repairs the highest ordinal first, and a scale-down would remove that pod just as it becomes ready."""
+        item = self.workload("StatefulSet", "chat", 5, gpus=0, fleet="missing")
+        item["spec"].update(podManagementPolicy="Parallel", updateStrategy={"rollingUpdate": {"partition": 1}})
+        self.world.kubelets.stalled.add((self.name, "chat"))
+        self.admin.create(item)
+        until("its pods exist", lambda: self.status(item).get("replicas") == 5)
+        move = {"spec": {"template": {"spec": {"nodeSelector": {"fleet": "fixed"}}}}}
+        patiently(lambda: self.agent.patch(item, move))
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 1}}), "the first pods of its rollout")
+        self.note = "the scale-down has waited"
+
+    def lasting_strategy(self):
+        """The approver of a task learns that its rollback would stop all pods, and so will not happen."""
+        item = self.server("chat", 2, gpus=0)
+        self.admin.patch(item, {"spec": {"strategy": RECREATE}})
+        spec = image(2) | {"strategy": {"type": "RollingUpdate"}}
+        spec["template"]["spec"]["hostNetwork"] = True
+        change = {"name": "chat", "target": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "chat"}}
+        task = self.submit("roll", changes=[change | {"spec": spec}], onFailure="Rollback")
+        until("the task has a plan", lambda: "plan" in self.status(task))
+        plan = " ".join(self.interlock("why", "roll", check=False).split())
+        require("a rollback would stop all pods of Deployment chat" in plan, f"the approver reads: {plan}")
+        self.note = "the plan says so"
+
     def late_stop(self):
         """An approval to stop a workload or a Service without a ready pod ends when its pods become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))

@@ -295,7 +295,7 @@ struct EffectTests {
         let named = Self.service.merging(patch: ["spec": ["ports": [["port": 80, "targetPort": "http"]]]])
         let ports: JSONValue = [["name": "http", "containerPort": 80]]
         let serving = Self.pod("a", ["spec": ["containers": [["name": "web", "ports": ports]]]])
-        try expect(write, among: [named, serving], says: "removes a port that Service web uses")
+        try expect(write, among: [named, serving], says: "renames a port that Service web uses")
         // No client can use a port whose target no ready pod has.
         #expect(try Self.world([named, Self.pod("a")]).decide(write) == .allow)
         let corrected = ObjectWrite(from: named, to: Self.service)

@@ -68,8 +68,8 @@ extension EffectSearch {
 
     /// A Service loses the pods that no longer have the name of its target port, and most likely those that drop its number.
     mutating func searchPorts() {
-        let removed: Set<JSONValue> = PodView.template(in: change.before).targetPorts.subtracting(
-            PodView.template(in: change.after).targetPorts)
+        let (old, new): (PodView, PodView) = (.template(in: change.before), .template(in: change.after))
+        let removed: Set<JSONValue> = old.targetPorts.subtracting(new.targetPorts)
         guard !isDeletion, !removed.isEmpty, let labels = podLabels?.before else { return }
         for service in answer(to: .services) ?? [] {
             let selector: [String: String] = service[path: "spec", "selector"].texts
@@ -81,8 +81,9 @@ extension EffectSearch {
                 !targets.isEmpty,
                 pods(labelled: selector).contains(where: { $0.isServing && !targets.isDisjoint(with: $0.targetPorts) })
             else { continue }
+            let isRenamed: Bool = targets.allSatisfy { new.targetPorts.contains(old.number(ofPort: $0) ?? .null) }
             add(
-                .workLost, "removes a port that Service \(Self.name(of: service)) uses",
+                .workLost, "\(isRenamed ? "renames" : "removes") a port that Service \(Self.name(of: service)) uses",
                 isOwnWork: change.isRolledBack(with: service), affected: ["Service \(Self.name(of: service))"]
             )
         }

@@ -137,10 +137,19 @@ extension GateInput {
 
     package var runsCronJob: Bool { request.changes.contains { !$0.cronJobsOfRun.isEmpty } }
 
-    /// What the rollback that its approval covers can do beyond the plan: exceed a limit, find no room, or cause an outage.
+    /// What the rollback that its approval covers can do beyond the plan: exceed a limit, find no room, or cause an outage. That of a
+    /// task is left out instead.
     var risksOfRollback: [String] {
+        // The plan shows no outage for a workload that has no ready pod now, but it can have some when another one fails.
+        let stopped: [String] = changes.filter {
+            $0.change.stopsAllPodsInRollback && !$0.harms.contains { $0.isOutage == true }
+        }.map(\.title)
+        let pods: String = "all pods of \(EffectSearch.list(stopped))"
         guard request.task?[path: "spec", "objective"]?.stringValue?.hasSuffix(HelmRollback.objectiveSuffix) == true
-        else { return [] }
+        else {
+            guard request.task?[path: "spec", "onFailure"] == "Rollback", !stopped.isEmpty else { return [] }
+            return ["a rollback would stop \(pods), so Interlock leaves that out once one is ready"]
+        }
         func excess(with gpus: (WorkloadChange) -> Int) -> String? {
             guard workloads.changed.contains(where: { gpus($0) > $0.surgeGPUs }),
                 case .surgeExceedsGPUs(let found, let limit, let policy)? = surgeOfAllChanges(
@@ -149,13 +158,8 @@ extension GateInput {
             return "up to \(found) GPUs can exceed the limit of \(limit) in policy \(policy)"
         }
         let creations: String? = excess { request.defers($0.change) ? $0.most.after.gpusOutside : 0 }
-        // The plan shows no outage for a workload that has no ready pod now, but it can have some when another one fails.
-        let stopped: [String] = changes.filter {
-            $0.change.stopsAllPodsInRollback && !$0.harms.contains { $0.isOutage == true }
-        }.map(\.title)
         return [
-            stopped.isEmpty
-                ? nil : "its rollback stops all pods of \(EffectSearch.list(stopped)), even if they have become ready",
+            stopped.isEmpty ? nil : "its rollback stops \(pods), even if they have become ready",
             excess(with: \.rollbackSurgeGPUs).map { "during its rollback, \($0)" },
             creations.map { "its rollback is denied if its new pods find no room, and with them \($0)" },
         ].compactMap(\.self)
