@@ -83,6 +83,18 @@ package struct PodTransition: Sendable, Hashable {
     }
 }
 
+extension [PodView] {
+    /// The same pods once each of these HorizontalPodAutoscalers is at its minimum.
+    func atMinimum(of autoscalers: [JSONValue]) -> [PodView] {
+        autoscalers.reduce(self) { pods, autoscaler in
+            let target: [String: String] = autoscaler[path: "spec", "scaleTargetRef"].texts
+            let least: Int = autoscaler[path: "spec", "minReplicas"].podCount ?? 1
+            return PodTransition(kind: target["kind"] ?? "", name: target["name"] ?? "", remaining: least)
+                .applied(to: pods, sparing: nil)
+        }
+    }
+}
+
 extension [PodTransition] {
     /// The spec that another write gives the target of a change, if that write is not stored yet.
     func pendingSpec(of change: TargetChange) -> JSONValue? {

@@ -101,11 +101,7 @@ extension EffectSearch {
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
         if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
-            for scaler in autoscalers() {
-                others = PodTransition(kind: scaler.kind, name: scaler.name, remaining: scaler.range.lowerBound)
-                    .applied(
-                        to: others, sparing: nil)
-            }
+            others = others.atMinimum(of: answer(to: .autoscalers) ?? [])
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
         let future: (stops: Int, surplus: Int) = course(

@@ -4,10 +4,9 @@ import KubeCore
 
 /// The status of an operator's kind may not count any pods, so owner references have to show which ones a change stops.
 extension EffectSearch {
-    /// For a deletion, a suspension, an earlier deadline, and smaller groups of workers.
+    /// For a deletion, a suspension and an earlier deadline.
     mutating func searchStop() {
-        let shapes = kinds.shapes(of: change)
-        guard let sets = shapes.before?.podSets else { return }
+        guard let sets = kinds.shapes(of: change).before?.podSets else { return }
         let differences: [FieldDifference] = decoded.contentDifferences
         let isSuspended: Bool = differences.contains { $0.path.hasSuffix("/suspend") && $0.to == true }
         let isLive: Bool = change.kind.isCustom && change.targetUID != nil && sets.contains { $0.count > 0 }
@@ -22,17 +21,20 @@ extension EffectSearch {
         if !isJudged, stopsAll || endsEarlier || (isSuspended && !sets.isEmpty) {
             add(.workLost, stopsAll || isSuspended ? "stops its pods" : "can stop its pods", isOwnWork: true)
         }
-        if stopsAll || endsEarlier {
-            let serving: [PodView] = servingParts()
-            if !isJudged { judgeBudgets(of: serving.map(PodTurnover.Pod.init)) }
-            return searchEmptiedServices(isCertain: stopsAll)
-        }
+        guard stopsAll || endsEarlier else { return isLive ? searchSmallerGroups(than: sets) : () }
+        let serving: [PodView] = servingParts()
+        if !isJudged { judgeBudgets(of: serving.map(PodTurnover.Pod.init)) }
+        searchEmptiedServices(isCertain: stopsAll)
+    }
+
+    private mutating func searchSmallerGroups(than sets: [PodSet]) {
         // `searchWorkload` judges a kind that reports ready replicas. An operator ignores some sizes, such as a minimum without autoscaling.
-        guard isLive, change.state.status?["readyReplicas"] == nil, let next = shapes.after?.podSets,
+        guard change.state.status?["readyReplicas"] == nil, let next = kinds.shapes(of: change).after?.podSets,
             next.count != sets.count
                 || zip(sets, next).contains(where: { $1.count < $0.count || $1.minCount < $0.minCount })
         else { return }
-        let shrinking: [[String]: [FieldDifference]] = Dictionary(grouping: differences.filter(\.lowersSize)) {
+        let lowered: [FieldDifference] = decoded.contentDifferences.filter(\.lowersSize)
+        let shrinking: [[String]: [FieldDifference]] = Dictionary(grouping: lowered) {
             PlanPath($0.path).steps.dropLast()
         }
         guard !shrinking.isEmpty else { return }

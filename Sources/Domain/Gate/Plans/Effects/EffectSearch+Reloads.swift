@@ -58,12 +58,8 @@ extension EffectSearch {
                 add(.workLost, "stops its unfinished work", cause: cause, reachesOthers: true, affected: [title])
                 continue
             }
-            let own: [JSONValue] = isExclusive ? Self.runs(of: object, among: jobs) : []
-            let isRunning: Bool = own.contains { !$0.isFinishedJob }
-            if isRunning || (isExclusive && hasUnlistedRun(of: object, beside: own)) {
-                let text: String =
-                    isRunning ? "overlaps with an unfinished run" : "can overlap with a just requested run"
-                add(.workLost, text, cause: cause, reachesOthers: true, affected: [title])
+            if isExclusive, let overlap = overlap(withRunsOf: object, among: jobs) {
+                add(.workLost, overlap, cause: cause, reachesOthers: true, affected: [title])
             } else if isExclusive {
                 noteRun(of: object, after: jobs)
             }

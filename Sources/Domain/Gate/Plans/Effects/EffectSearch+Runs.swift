@@ -12,12 +12,9 @@ extension EffectSearch {
             guard change.ownerOfNewJob != nil || change.hasSpec(of: cronJob), let jobs = answer(to: .jobs) else {
                 continue
             }
-            let own: [JSONValue] = Self.runs(of: cronJob, among: jobs)
-            let rest: String = "of CronJob \(Self.list([Self.name(of: cronJob)])), which allows no concurrent runs"
-            if own.contains(where: { !$0.isFinishedJob }) {
-                add(.workLost, "overlaps with an unfinished run \(rest)")
-            } else if hasUnlistedRun(of: cronJob, beside: own) {
-                add(.workLost, "can overlap with a just requested run \(rest)")
+            if let overlap = overlap(withRunsOf: cronJob, among: jobs) {
+                let name: String = Self.list([Self.name(of: cronJob)])
+                add(.workLost, "\(overlap) of CronJob \(name), which allows no concurrent runs")
             } else if change.direct == nil || !jobs.contains(where: { Self.name(of: $0) == change.target }) {
                 // Otherwise, the API server will refuse the name.
                 noteRun(of: cronJob, after: jobs)
@@ -25,8 +22,15 @@ extension EffectSearch {
         }
     }
 
+    /// How a further run meets an earlier one; nil if it meets none.
+    func overlap(withRunsOf cronJob: JSONValue, among jobs: [JSONValue]) -> String? {
+        let own: [JSONValue] = Self.runs(of: cronJob, among: jobs)
+        if own.contains(where: { !$0.isFinishedJob }) { return "overlaps with an unfinished run" }
+        return hasUnlistedRun(of: cronJob, beside: own) ? "can overlap with a just requested run" : nil
+    }
+
     /// Whether another request has started one that the list does not show yet.
-    func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
+    private func hasUnlistedRun(of cronJob: JSONValue, beside listed: [JSONValue]) -> Bool {
         change.state.otherTransitions.contains { transition in
             guard let run = transition.run else { return false }
             // A write of a Job with the same name, or of the same content, only repeats that request.

@@ -21,12 +21,7 @@ extension LeasedPods {
         let uids: Set<String?> = Set(pods.map(\.uid))
         let present: [PodView] = surroundings.pods.map(PodView.init).filter { $0.isServing && !uids.contains($0.uid) }
         // The autoscaler of another workload acts some time after the end of its own lease.
-        let lasting: [PodView] = surroundings.autoscalers.reduce(present) { pods, scaler in
-            guard let target = scaler["spec"]?.scaleTarget else { return pods }
-            let least: Int = scaler[path: "spec", "minReplicas"].podCount ?? 1
-            return PodTransition(kind: target.kind.name, name: target.name, remaining: least).applied(
-                to: pods, sparing: nil)
-        }
+        let lasting: [PodView] = present.atMinimum(of: surroundings.autoscalers)
         let needs: [(pods: Int, isShared: Bool, text: String)] = surroundings.disruptionBudgets.compactMap { budget in
             let (selector, minimum) = (budget[path: "spec", "selector"], budget.number(at: "spec", "minAvailable"))
             let own: Int = pods.count { $0.isServing && selector.selects($0.labels) }
@@ -71,9 +66,9 @@ extension LeasedPods {
             let middle: Int = (few + enough) / 2
             if suffices(middle) { enough = middle } else { few = middle }
         }
-        let text: String = budget.flatMap { $0.pods > 0 ? $0.text : nil } ?? Self.lastReady
-        guard present.hasOutdated else { return Floor(replicas: enough, text: text) }
-        let cause: String = text == Self.lastReady ? "fewer replicas can leave it no ready pod" : text
+        let requirement: String? = budget.flatMap { $0.pods > 0 ? $0.text : nil }
+        guard present.hasOutdated else { return Floor(replicas: enough, text: requirement ?? Self.lastReady) }
+        let cause: String = requirement ?? "fewer replicas can leave it no ready pod"
         return Floor(replicas: enough, text: "\(cause), and its rollout has not finished", isTemporary: true)
     }
 

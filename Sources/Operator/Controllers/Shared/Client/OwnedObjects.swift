@@ -1,11 +1,11 @@
+import Gate
 import JSON
 import KubeCore
 import Providers
 
 /// Writes the objects that Interlock creates for an admitted object.
 struct OwnedObjects: Sendable {
-    /// The field manager of the controller.
-    static let manager = "interlock"
+    static let manager: String = FieldManager.controller
 
     enum Effect: Sendable, Hashable {
         case none
