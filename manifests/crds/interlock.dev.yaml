@@ -14356,6 +14356,10 @@ spec:
                       description: 'For Scale: the replicas that it added, less those that it removed.'
                       type: integer
                       format: int64
+                    restoredGPUs:
+                      description: "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
+                      type: integer
+                      format: int64
                   required:
                   - operation
                   - namespace

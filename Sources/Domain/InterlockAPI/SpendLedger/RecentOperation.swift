@@ -15,6 +15,7 @@ package struct RecentOperation: SchemaObject {
     package var lowest: Int?
     package var highest: Int?
     package var added: Int?
+    package var restoredGPUs: Int?
 
     package init() {}
 
@@ -30,5 +31,9 @@ package struct RecentOperation: SchemaObject {
         .optional("lowest", \.lowest, "For Scale: the lowest replica count before it."),
         .optional("highest", \.highest, "For Scale: the highest replica count before it."),
         .optional("added", \.added, "For Scale: the replicas that it added, less those that it removed."),
+        .optional(
+            "restoredGPUs", \.restoredGPUs,
+            "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
+        ),
     ]
 }

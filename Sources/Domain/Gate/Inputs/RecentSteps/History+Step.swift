@@ -39,6 +39,8 @@ extension History {
         var total: Money = .zero
         /// For Scale, where it can be negative. Nil in the ledgers of 0.4.
         var addedReplicas: Int?
+        /// For Scale: what the target has after a sync tool has reverted the step.
+        var restoredGPUs: Int?
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -106,6 +108,7 @@ extension History.Step {
         both.hourly = hourly + later.hourly
         both.total = total + later.total
         both.addedReplicas = addedReplicas.flatMap { own in later.addedReplicas.map { own + $0 } }
+        both.restoredGPUs = [restoredGPUs, later.restoredGPUs].compactMap(\.self).max()
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

@@ -100,6 +100,7 @@ public struct WorkloadList: Sendable, Hashable {
             // An agent can also stop what it has started with an approval.
             if isApproved { operations.history.record(hold.operations.filter(\.isOwnCreation)) }
         }
+        operations.history.record(input.syncedSizes, keeping: AllowanceReview.window)
         // No rule stops an audited write when the list is full.
         if isAudited, entries.count(where: { $0.endedAt == nil }) >= CountedWorkload.maximumKept { return hold }
         let changed = input.workloads.changed.filter { !request.defers($0.change) }

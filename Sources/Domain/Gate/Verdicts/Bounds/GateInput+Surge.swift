@@ -51,7 +51,7 @@ extension GateInput {
                 }
                 guard !own.isEmpty else { continue }
                 let others: Int =
-                    gpusOfOtherRollouts(under: policy, in: scope)
+                    gpusOfOtherRollouts(under: policy, in: scope) + gpusAfterSyncs(under: policy, in: scope)
                     + workloads.idleGPUs(of: policy, for: scope, in: context)
                 let extra: Int = own.reduce(others) { $0 + extraGPUs($1) }
                 let uncounted: Int = own.filter(isCountedTwice).reduce(extra) { $0 - extraGPUs($1) }
@@ -77,13 +77,14 @@ extension GateInput {
             && context.commitments.existing[request.namespace]?.workloads.pods[workload.change.target] != nil
     }
 
+    func ownerTrees(under policy: CompiledPolicy, in scope: SpendScope) -> [OwnerTree] {
+        context.ownerTrees { scope.isAbout($0) && policy.covers(namespace: $0, labels: workloads.labels($0, context)) }
+    }
+
     /// What the unfinished rollouts and the autoscalers of the workloads that the request does not change can still start.
     private func gpusOfOtherRollouts(under policy: CompiledPolicy, in scope: SpendScope) -> Int {
-        let trees: [OwnerTree] = context.ownerTrees {
-            scope.isAbout($0) && policy.covers(namespace: $0, labels: workloads.labels($0, context))
-        }
         var gpus: Int = 0
-        for tree in trees {
+        for tree in ownerTrees(under: policy, in: scope) {
             var extra: [WorkloadID: Int] = otherReplacements(in: tree)
             for (id, rollout) in otherRollouts(in: tree) {
                 let most: Int = tree.branches[id]?.shape?.replicas?.most ?? rollout.replicas
@@ -91,9 +92,7 @@ extension GateInput {
                 extra[id] = max(extra[id] ?? 0, pods)
             }
             for (id, pods) in extra {
-                guard let branch = tree.branches[id], policy.selects(branch.labels ?? [:]),
-                    scope.counts(namespace: tree.namespace, agent: tree.raised[id]?.agent, task: tree.raised[id]?.task)
-                else { continue }
+                guard let branch = tree.branches[id], tree.counts(id, under: policy, in: scope) else { continue }
                 let pools = PoolRoom(context.commitments)
                 let size = WorkloadSize(of: branch.shape, in: tree.namespace, pools, prices: context.prices)
                 gpus += size.gpusOutside(ofPods: max(0, pods))
@@ -164,6 +163,14 @@ extension GateInput {
             rollouts[WorkloadID(change.kind, change.target)] = nil
         }
         return rollouts
+    }
+}
+
+extension OwnerTree {
+    /// Whether the total of a limit has this workload.
+    func counts(_ id: WorkloadID, under policy: CompiledPolicy, in scope: SpendScope) -> Bool {
+        policy.selects(branches[id]?.labels ?? [:])
+            && scope.counts(namespace: namespace, agent: raised[id]?.agent, task: raised[id]?.task)
     }
 }
 
