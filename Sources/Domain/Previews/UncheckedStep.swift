@@ -7,6 +7,8 @@ package struct UncheckedStep: Sendable, Hashable {
         case provider = "Provider"
         /// The pods on the nodes that a change removes.
         case evictions = "Evictions"
+        /// The objects that the effects of a change depend on.
+        case effects = "Effects"
         /// The spending under a budget.
         case spending = "Spending"
         /// Whether the requester is an agent that the AgentConfig has to list.

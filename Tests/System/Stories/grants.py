@@ -660,6 +660,19 @@ class GrantStory(EndStory):
         require(not result.get("isError"), f"check_change failed: {text}")
         return None if "still applies until" in text else json.loads(result["content"][0]["text"])
 
+    def previewed_loss(self):
+        """The check of a change reads the pods and budgets around its target, as the request does."""
+        item = self.admin.create(self.workload("Deployment", "web", 3, gpus=0))
+        spec = {"minAvailable": 3, "selector": item["spec"]["selector"]}
+        self.admin.create(make("PodDisruptionBudget", "web", self.name, spec=spec))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 3)
+        for size, answer in (2, "ApprovalNeeded"), (4, "Allowed"):
+            ask = functools.partial(self.check_change, item | {"spec": {"replicas": size}})
+            check = until("check_change has a verdict", ask, every=5)
+            require(check["answer"] == answer, f"expected {answer} for {size} replicas: {check}")
+            require(("requires 3" in str(check)) == (size == 2), f"the check says: {check}")
+        self.note = "the check saw the budget"
+
     def preview(self):
         def expect(answer, item):
             check = until("check_change has a verdict", lambda: self.check_change(item), every=5)

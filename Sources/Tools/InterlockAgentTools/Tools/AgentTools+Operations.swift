@@ -112,7 +112,10 @@ extension AgentTools {
         operation["value"] = value
         _ = try await session.client.jsonPatch(
             kind, namespace: key.namespace, name: key.name, patch: [operation], fieldManager: "mcp")
-        return TaskState(task: task, note: "the change was applied")
+        // The task was read before the write, for which its message still waits.
+        var written: AgentTask = task
+        written.status.message = nil
+        return TaskState(task: written, note: "the change was applied")
     }
 
     private func newField(for request: RoutineRequest) async throws -> (name: String, value: JSONValue?) {

@@ -61,6 +61,9 @@ package struct Neighbors: Sendable, Hashable {
     /// Empty for files, which have no cluster to ask.
     package var answers: [Query: Answer] = [:]
     var plannedPods: [PlannedPods] = []
+    /// Whether they are read with the rights of an agent. What it may not list says nothing about the controller's verdict, so the
+    /// preview names that beside its answer.
+    package var areOfPreview: Bool = false
 
     package init() {}
 

@@ -182,6 +182,7 @@ struct EffectSearch {
     mutating func answer(to query: Neighbors.Query) -> [JSONValue]? {
         switch change.state.neighbors.answers[query] {
         case .found(let objects)?: return objects
+        case .forbidden? where change.state.neighbors.areOfPreview: break
         case .forbidden?: add(.unknown, "has unknown effects, because Interlock may not list \(query.kind.plural)")
         case nil: if !unasked.contains(query) { unasked.append(query) }
         }
@@ -202,6 +203,7 @@ struct EffectSearch {
     static func list(_ names: [String]) -> String {
         let shown: [String] = names.withoutRepetition.filter { $0.split(separator: " ").allSatisfy(\.isPlainName) }
         let rest: Int = Set(names).count - min(shown.count, 3)
+        if shown.isEmpty, rest > 0 { return rest == 1 ? "(an unusual name)" : "(\(rest) unusual names)" }
         return (shown.prefix(3) + (rest > 0 ? ["\(rest) more"] : [])).inWords
     }
 

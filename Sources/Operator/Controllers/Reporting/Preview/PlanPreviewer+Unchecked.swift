@@ -26,6 +26,12 @@ extension PlanPreviewer {
                     UncheckedStep(.evictions, "which nodes of \(title) are busy; the plan shows the worst case"))
             }
         }
+        let unread: [String] = request.change.changes.map(\.state.neighbors).filter(\.areOfPreview)
+            .flatMap(\.answers).filter { $0.value == .forbidden }.map(\.key.kind.plural)
+        if !unread.isEmpty {
+            let kinds: String = Set(unread).sorted().joined(separator: ", ")
+            steps.append(UncheckedStep(.effects, "effects that depend on \(kinds), which you may not list"))
+        }
         steps += Set(assessment.uncounted.map(\.policy)).sorted().map {
             UncheckedStep(.spending, "the spend under GuardPolicy \($0), whose ledger is not up to date")
         }

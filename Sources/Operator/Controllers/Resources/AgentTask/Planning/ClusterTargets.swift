@@ -21,6 +21,21 @@ extension TargetAccess {
             }
         }
     }
+
+    /// The change with the revisions of its target, and the other objects that its effects depend on.
+    func withSurroundings(_ change: TargetChange, under policies: PolicySet) async throws -> TargetChange {
+        var change: TargetChange = change
+        if change.through == nil, policies.mayBeUndo(change, in: task.namespace) {
+            change = try await workloads.withRevisions(change)
+            change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
+        }
+        if change.revisionQuery != nil, change.before?["template"] != change.after?["template"] {
+            try await context.restoreReadyRevisions()
+            change.state.seenRevisions = context.cluster.workloads.readyRevisions.of(
+                WorkloadID(change.kind, change.target), in: task.namespace)
+        }
+        return try await workloads.withNeighbors(change, under: policies)
+    }
 }
 
 /// The answers of the API server and the caches for one step of the planner.
@@ -112,17 +127,8 @@ struct ClusterTargets: TargetSource, ClusterTargetSource {
 
     func described(_ change: TargetChange, isForApproval: Bool) throws -> TargetChange {
         try descriptions.answer(to: change.name) { [access, policies] in
-            var change = try await access.workloads.described(change, isForApproval: isForApproval)
-            if change.through == nil, policies.mayBeUndo(change, in: access.task.namespace) {
-                change = try await access.workloads.withRevisions(change)
-                change.state.isUndo = change.state.restoresRevision && policies.allows(.undoRollout, on: change.kind)
-            }
-            if change.revisionQuery != nil, change.before?["template"] != change.after?["template"] {
-                try await access.context.restoreReadyRevisions()
-                change.state.seenRevisions = access.context.cluster.workloads.readyRevisions.of(
-                    WorkloadID(change.kind, change.target), in: access.task.namespace)
-            }
-            return try await access.workloads.withNeighbors(change, under: policies)
+            let change = try await access.workloads.described(change, isForApproval: isForApproval)
+            return try await access.withSurroundings(change, under: policies)
         }
     }
 

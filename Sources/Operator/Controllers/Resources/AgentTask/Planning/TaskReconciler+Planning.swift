@@ -155,7 +155,13 @@ extension TaskReconciler {
         case .success(let changes): ordered = changes
         }
         let agent = try await agent(of: task, requestedBy: provenance)
-        var targets: [PlannedTarget] = estimate?.changes.map(PlannedTarget.indirect) ?? []
+        var targets: [PlannedTarget] = []
+        for var change in estimate?.changes ?? [] {
+            change.state.neighbors.areOfPreview = true
+            targets.append(
+                .indirect(
+                    try await self.targets(of: task).withSurroundings(change, under: context.cluster.policySetNow)))
+        }
         for change in agent.isDenied || estimate != nil ? [] : ordered {
             targets += try await plan(change, of: task, by: agent, requestedBy: provenance)
         }
