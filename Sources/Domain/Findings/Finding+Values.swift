@@ -12,6 +12,7 @@ extension Finding {
     package static let closedKindCode: String = Finding.kindNotAllowed(target: "", kind: "", through: nil).code
     package static let breakerCode: String = Finding.circuitBreakerOpen(policy: "", until: Timestamp(seconds: 0)).code
     package static let preemptionCode: String = Finding.preemptsPods(priorityClass: "", pods: 0).code
+    package static let reservedNameCode: String = Finding.nameReserved(target: "").code
     /// Of the findings that can depend on what other workloads hold. The last two are those of CEL rules.
     package static let totalCodes: Set<String> = codes(of: [
         .tooManyGPUs(scope: "", before: 0, found: 0, limit: 0),

@@ -84,6 +84,7 @@ METHODS = {
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
         granted-reload routed-grant carried-approval borrowed-settings granted-ordinal served-deadline
+        previewed-loss
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
@@ -126,7 +127,7 @@ METHODS = {
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
-        leased-ranges moved-ordinals lasting-strategy
+        leased-ranges moved-ordinals lasting-strategy synced-room reserved-name
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

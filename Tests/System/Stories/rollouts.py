@@ -657,6 +657,33 @@ class RolloutStory(Team):
         require("a rollback would stop all pods of Deployment chat" in plan, f"the approver reads: {plan}")
         self.note = "the plan says so"
 
+    def synced_room(self):
+        """Argo CD restores the replicas that an agent removes, so their GPUs stay taken until it has."""
+        argo, synced = self.admin.named("argocd-controller"), self.workload("Deployment", "chat", 4)
+        argo.apply(synced)
+        other = self.server("search", 2)
+        self.await_gpus(7)
+        patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 2}}, "/scale"))
+        self.await_gpus(5)
+        self.waits(lambda: self.agent.patch(other, {"spec": {"replicas": 3}}))
+        patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 4}}))
+        self.admin.patch(other, {"spec": {"replicas": 1}})
+        until("there is room", lambda: self.observer.existing(self.name, "search") == 1)
+        self.await_gpus(6)
+        patiently(lambda: self.agent.patch(other, {"spec": {"replicas": 2}}))
+
+    def reserved_name(self):
+        """Charts and generators choose names that look like those of an agent's configuration."""
+        for name in "grafana-agent", "settings-7b58f9c2d4":
+            send = functools.partial(self.agent.create, make("ConfigMap", name, self.name, data={"a": "1"}))
+            task = make("AgentTask", self.refused(send, "can pass for an agent's configuration"), self.name)
+            until("the task has a plan", lambda task=task: "plan" in self.status(task))
+            plan = " ".join(self.interlock("why", task["metadata"]["name"], check=False).split())
+            require("can pass for an agent's configuration" in plan, f"the approver reads: {plan}")
+            self.admit(task)
+            patiently(send)
+        self.note = "both were created after an approval"
+
     def late_stop(self):
         """An approval to stop a workload or a Service without a ready pod ends when its pods become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))

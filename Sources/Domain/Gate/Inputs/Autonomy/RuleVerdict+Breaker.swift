@@ -6,11 +6,13 @@ extension RuleVerdict {
     /// a policy may have waived.
     package var isOfOpenBreaker: Bool { code == Finding.breakerCode }
 
-    /// A preemption is no part of the impact, and no allowance waives it.
     package var isAboutPreemption: Bool { code == Finding.preemptionCode }
+
+    /// A preemption or a reserved name is no part of the impact, and no allowance waives it.
+    package var isBesideImpact: Bool { isAboutPreemption || code == Finding.reservedNameCode }
 
     /// Whether a plan's impact explains it better than its message.
     package func isExplained(by impact: Impact) -> Bool {
-        kind == .highImpact && impact >= .high && !isOfOpenBreaker && !isAboutPreemption
+        kind == .highImpact && impact >= .high && !isOfOpenBreaker && !isBesideImpact
     }
 }

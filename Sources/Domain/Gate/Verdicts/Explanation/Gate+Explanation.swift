@@ -39,7 +39,7 @@ extension Gate {
         }
         if assessment.verdict.decision == .requireApproval, input.request.grant == nil, left == nil,
             assessment.verdict.rules.allSatisfy({ $0.decision < .requireApproval || $0.kind == .highImpact }),
-            !assessment.verdict.rules.contains(where: { $0.isOfOpenBreaker || $0.isAboutPreemption })
+            !assessment.verdict.rules.contains(where: { $0.isOfOpenBreaker || $0.isBesideImpact })
         {
             explanation.advice = input.allowanceAdvice
         }

@@ -54,8 +54,8 @@ extension Gate {
             rules.append(verdict)
             requirements.append(requirement)
         }
-        // It is a loss, so an approver must see it even if the change waits for another reason.
-        if !isAudited, let finding = input.preemption {
+        // An approver must see these even if the change waits for another reason.
+        for case let finding? in isAudited ? [] : [input.preemption, OpenKinds.reservedName(in: input)] {
             let (verdict, requirement) = BuiltInRules.approval(because: finding)
             rules.append(verdict)
             if requirements.isEmpty { requirements.append(requirement) }

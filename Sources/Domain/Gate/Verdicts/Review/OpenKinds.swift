@@ -42,6 +42,13 @@ enum OpenKinds {
         }
     }
 
+    /// A chart or a generator can choose such a name, so a person decides about a direct write of it.
+    static func reservedName(in input: GateInput) -> Finding? {
+        input.changes.first { $0.change.takesDeliveryName && $0.change.direct != nil }.map {
+            .nameReserved(target: $0.title)
+        }
+    }
+
     /// The template of a warm pool can have GPUs and a service account, so a policy has to list the pool.
     static func sandboxDenials(of input: GateInput, _ scopes: [PolicyScope]) -> [RuleVerdict] {
         guard let pool = input.request.warmPool,
@@ -76,9 +83,7 @@ enum OpenKinds {
         if let reason = kinds.whyTargetIsUnknown(after: target) {
             return .notCheckable(target: change.title, cause: "the workload that it scales is unknown: \(reason)")
         }
-        if target.before == nil, ProtectedKinds.isDeliveryName(target.target, of: target.kind) {
-            return .nameReserved(target: change.title)
-        }
+        if target.takesDeliveryName, target.direct == nil { return .nameReserved(target: change.title) }
         return ProtectedKinds.reason(
             target.kind, labels: target.labels, namespace: input.request.namespace,
             controllerNamespace: input.context.signers.namespace
@@ -128,4 +133,8 @@ extension PolicySet {
             target: target, kind: kind.rawValue, through: actor, policy: placeForAllowance(of: kind, for: request),
             auditingPolicy: isTask ? policies.first { $0.audit?.covers(kind, of: request) == true }?.name : nil)
     }
+}
+
+extension TargetChange {
+    fileprivate var takesDeliveryName: Bool { before == nil && ProtectedKinds.isDeliveryName(target, of: kind) }
 }

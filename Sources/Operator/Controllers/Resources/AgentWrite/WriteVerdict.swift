@@ -65,8 +65,8 @@ struct WriteVerdict: Sendable {
                 $0.decision == .requireApproval && ($0.policy != RuleName.baseline || !isByImpact)
             }
             let reasons = asking.map { "rule \($0.name): \($0.text)" }
-            let preemption: [String] = isByImpact ? verdict.rules.filter(\.isAboutPreemption).map(\.message) : []
-            let all: [String] = (reasons.isEmpty ? [summary.impactText] : reasons) + preemption
+            let further: [String] = isByImpact ? verdict.rules.filter(\.isBesideImpact).map(\.message) : []
+            let all: [String] = (reasons.isEmpty ? [summary.impactText] : reasons) + further
             self.init(.approvalNeeded, because: all.joined(separator: "; "))
             let approvers = Set(
                 result.assessment.requirements.map { $0.title(anybody: "a human with the approver role") }
