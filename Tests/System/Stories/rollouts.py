@@ -684,6 +684,24 @@ class RolloutStory(Team):
             patiently(send)
         self.note = "both were created after an approval"
 
+    def leased_sibling(self):
+        """No budget holds the end of an agent's own workload, so its pods cannot stand in for lasting ones."""
+        old = self.server("chat", 3, gpus=0)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["chat", "early", "late"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 3, "selector": selector}))
+        early, late = (self.workload("Deployment", name, 1, 0) for name in ("early", "late"))
+        lease = {"metadata": {"annotations": {"interlock.dev/lease": "1h"}}}
+        shrink = functools.partial(self.agent.patch, old, {"spec": {"replicas": 2}})
+        patiently(lambda: self.agent.create(early))
+        until("it is ready", lambda: self.ready_pods("early"))
+        patiently(lambda: self.agent.patch(early, lease))
+        self.refused(shrink, "2 ready pods without a lease")
+        patiently(lambda: self.agent.create(late))
+        until("it is ready", lambda: self.ready_pods("late"))
+        patiently(shrink)
+        self.refused(lambda: self.agent.patch(late, lease), "when its lease ends")
+        self.note = "both orders have waited"
+
     def late_stop(self):
         """An approval to stop a workload or a Service without a ready pod ends when its pods become ready."""
         self.world.kubelets.stalled.add((self.name, "chat"))

@@ -59,9 +59,11 @@ package struct WorkloadState: Sendable, Hashable {
     package var isWrittenAtOnce: Bool = false
     /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
     package var plannedLease: DurationString?
-    /// The gate sets these two.
+    /// The gate sets these three.
     var lease: PlannedLease?
     var leaseProblem: String?
+    /// Those of its namespace that a lease will stop, whatever depends on them by then.
+    var endingWorkloads: Set<WorkloadID> = []
     /// Whether the target was created under the request's grant, or is about to be.
     package var isGranted: Bool = false
     /// Under that grant: the UIDs of its objects.

@@ -99,9 +99,14 @@ extension EffectSearch {
         let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true)
             .filter { selector.selects($0.labels) }
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
+        var qualifier: String = ""
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
         if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
             others = others.atMinimum(of: answer(to: .autoscalers) ?? [])
+            if loss.cause == .fewerReplicas, others.contains(where: { $0.isReady && change.outlasts($0) }) {
+                others.removeAll(where: change.outlasts)
+                qualifier = " without a lease"
+            }
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
         let future: (stops: Int, surplus: Int) = course(
@@ -143,7 +148,7 @@ extension EffectSearch {
         let leaves: String = loss.isExact && loss.cause != .rollout && planned == 0 ? "leaves" : "can leave"
         add(
             .workLost,
-            "\(leaves) \(NumberText.count(max(0, left), "ready pod")) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)",
+            "\(leaves) \(NumberText.count(max(0, left), "ready pod"))\(qualifier) where PodDisruptionBudget \(Self.list([Self.name(of: budget)])) requires \(needed)\(loss.condition)",
             otherOutage: left > 0 ? nil : .budget, affected: ["PodDisruptionBudget \(Self.name(of: budget))"],
             remainingPods: max(0, left))
     }

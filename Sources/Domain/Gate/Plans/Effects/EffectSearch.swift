@@ -105,6 +105,7 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchStop()
+            searchLateLease()
             searchPorts()
             // They tell whether the workload is still its creator's own.
             if hasOutage || !parts.isEmpty { _ = answer(to: .autoscalers) }
@@ -138,6 +139,15 @@ struct EffectSearch {
                     effect: effect, cause: "\(cause), which ", reachesOthers: restart.reachesOthers,
                     service: restart.service, readers: workload))
         }
+    }
+
+    /// What a further search would find. Only its queries are kept.
+    mutating func trial(_ search: (inout EffectSearch) -> Void) -> [FoundEffect] {
+        var copy: EffectSearch = self
+        copy.found = []
+        search(&copy)
+        unasked = copy.unasked
+        return copy.found
     }
 
     mutating func add(
