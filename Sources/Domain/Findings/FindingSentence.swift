@@ -75,7 +75,7 @@ package struct FindingSentence: Sendable {
         case .scaleHistoryIncomplete(let target, let window):
             "\(target) was scaled so often within \(window) that its smallest size is unknown, so \(bound) cannot be checked; try again after a period without changes"
         case .surgeExceedsGPUs(let found, let limit, let name):
-            "through this change, an unfinished rollout, a reloader, a sync tool, an autoscaler or a schedule, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
+            "through this change, an unfinished rollout, a reloader, a sync tool, a queue, an autoscaler or a schedule, new pods start beside the existing ones, so up to \(found) GPUs can exceed the limit of \(limit) in policy \(name)"
         case .preemptsPods(let priorityClass, let pods):
             "new pods \(priorityClass.isEmpty ? "that name no priority class" : "with the priority class \(priorityClass)") may find no room, and can then preempt up to \(NumberText.count(pods, "running pod")) of other workloads"
         case .tooManyGPUs(let scope, let before, let found, let limit):

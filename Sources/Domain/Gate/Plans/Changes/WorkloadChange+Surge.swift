@@ -5,7 +5,7 @@ import KubeCore
 extension WorkloadChange {
     /// The GPUs outside of pools that its replacement pods take for a while, or for good if the new pods never become ready.
     var surgeGPUs: Int {
-        if change.isReplacedWhileStopping { return most.before.gpusOutside }
+        if change.isReplacedWhileStopping || change.isResumedWhileStopping { return most.before.gpusOutside }
         if let undoSurgeGPUs { return undoSurgeGPUs }
         // A Deployment can start new pods beside those that the totals take for them.
         let kept: Int = change.kind == .deployment && keptPods > 0 ? Int(clamping: countedGPUs.kept) : 0

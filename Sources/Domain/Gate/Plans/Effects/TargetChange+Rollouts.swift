@@ -140,6 +140,12 @@ extension TargetChange {
             && (chosen ?? before?["terminationGracePeriodSeconds"]).podCount ?? 0 > RolloutProgress.briefGrace
     }
 
+    /// The same for the suspension of a running Job in a queue. It keeps its admission, so Kueue resumes it at once.
+    var isResumedWhileStopping: Bool {
+        kind == .job && queue != nil && before?["suspend"] == false && after?["suspend"] == true
+            && after?["podReplacementPolicy"] != "Failed" && state.status?["active"].podCount ?? 0 > 0 && hasSlowPods
+    }
+
     /// The replicas to which it raises an autoscaled workload, directly or through the minimum; nil for any other change.
     var raisedReplicas: Int? {
         if through != nil {
