@@ -33,8 +33,9 @@ struct LivePods {
             revisions.isEmpty ? Set(pods.map(\.revision)) : revisions.names(with: change.before?["template"])
         current = (before, change.changesTemplate ? revisions.names(with: change.after?["template"]) : before)
         totalOfPair = revisions.totalOfPair(with: before)
+        // With OrderedReady, a StatefulSet removes and replaces no pod while a lower one is unready.
         awaitsNewPods =
-            pods.contains { !before.contains($0.revision) }
+            pods.contains { !before.contains($0.revision) } && change.before?["podManagementPolicy"] != "OrderedReady"
             && RolloutStrategy(of: change.kind, change.before, replicas: replicas).replacesPods
             && !found.contains { $0.isActive && before.contains($0.revision ?? "") && $0.isStuck }
         let waits: Bool = change.before?["minReadySeconds"].podCount ?? 0 > 0
