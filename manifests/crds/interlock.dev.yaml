@@ -14360,6 +14360,10 @@ spec:
                       description: "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
                       type: integer
                       format: int64
+                    restoredReplicas:
+                      description: 'For Scale: the replicas that a sync tool will restore.'
+                      type: integer
+                      format: int64
                   required:
                   - operation
                   - namespace

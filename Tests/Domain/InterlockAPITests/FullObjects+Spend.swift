@@ -80,7 +80,8 @@ extension FullObjects {
           - {requester: r, agent: a, namespace: ns, kind: Deployment.apps, name: w, at: "2026-11-21T10:08:59Z", hourly: "20", total: "5", pods: 1,
              hourlyBefore: "60", minHourlyBefore: "20"}
           operations:
-          - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3, added: -1}
+          - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3, added: -1,
+             restoredGPUs: 4, restoredReplicas: 2}
           teams: {ns: search}
           leases:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, uid: u, agent: a, user: bot, task: t, endsWithTask: true,

@@ -671,7 +671,14 @@ class GrantStory(EndStory):
             check = until("check_change has a verdict", ask, every=5)
             require(check["answer"] == answer, f"expected {answer} for {size} replicas: {check}")
             require(("requires 3" in str(check)) == (size == 2), f"the check says: {check}")
-        self.note = "the check saw the budget"
+        schedule = self.workload("CronJob", "backup", 1, 0)
+        schedule["spec"]["schedule"] = "0 2 29 2 *"
+        pod = schedule["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        pod["containers"][0]["envFrom"] = [{"secretRef": {"name": "db"}}]
+        job = self.named("Job", "backup-now") | {"spec": self.admin.create(schedule)["spec"]["jobTemplate"]["spec"]}
+        check = until("check_change has a verdict", lambda: self.check_change(job), every=5)
+        require(check["answer"] == "Allowed", f"a run of the CronJob got: {check}")
+        self.note = "the check saw the budget and the CronJob"
 
     def preview(self):
         def expect(answer, item):

@@ -127,7 +127,8 @@ METHODS = {
         injected-gpus hidden-gpus injected-runs shrunk-undo shrunk-pair shrunk-set shrunk-trio shrunk-in-place
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
-        leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling
+        leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
+        synced-sibling resumed-in-queue
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -695,12 +695,57 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.create(early))
         until("it is ready", lambda: self.ready_pods("early"))
         patiently(lambda: self.agent.patch(early, lease))
-        self.refused(shrink, "2 ready pods without a lease")
+        words = "2 ready pods, without those that a lease or a sync removes,"
+        self.refused(shrink, words)
+        rollout = image("2-bad") | {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}
+        self.refused(lambda: self.agent.patch(old, {"spec": rollout}, media="strategic-merge-patch+json"), words)
         patiently(lambda: self.agent.create(late))
         until("it is ready", lambda: self.ready_pods("late"))
         patiently(shrink)
         self.refused(lambda: self.agent.patch(late, lease), "when its lease ends")
         self.note = "both orders have waited"
+
+    def leased_backend(self):
+        """The same for the Service of a person, whose backends are both the agent's."""
+        lasting, leased = (self.workload("Deployment", name, 1, 0) for name in ("lasting", "leased"))
+        lease = {"interlock.dev/lease": "1h"}
+        leased["metadata"]["annotations"] |= lease
+        self.person.create(make("Service", "x", self.name, spec={"selector": {"app": "x"}, "ports": [{"port": 80}]}))
+        self.world.kubelets.stalled.add((self.name, "lasting"))
+        for item in lasting, leased:
+            item["spec"]["template"]["metadata"] = {"labels": item["metadata"]["labels"] | {"app": "x"}}
+            self.write(functools.partial(self.agent.create, item))
+        self.world.kubelets.stalled.remove((self.name, "lasting"))
+        until("both are ready", lambda: self.ready_pods("lasting") and self.ready_pods("leased"))
+        words = "can leave Service x without a ready pod"
+        self.refused(lambda: self.agent.delete(lasting), words)
+        self.refused(lambda: self.agent.patch(lasting, {"metadata": {"annotations": lease}}), words)
+        patiently(lambda: self.agent.delete(leased))
+        self.note = "the lasting backend stayed"
+
+    def synced_sibling(self):
+        """The same for the replicas that Argo CD will take back."""
+        synced = self.admin.named("argocd-controller").apply(self.workload("Deployment", "chat", 2, 0))
+        other = self.server("search", 2, gpus=0)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["chat", "search"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 4, "selector": selector}))
+        patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 3}}))
+        until("it has grown", lambda: len(self.ready_pods("chat")) == 3)
+        self.refused(lambda: self.agent.patch(other, {"spec": {"replicas": 1}}), "a lease or a sync removes")
+        patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 2}}))
+        self.note = "the budget held"
+
+    def resumed_in_queue(self):
+        """Kueue resumes a suspended Job at once, while its earlier pods are still terminating."""
+        self.world.kueue.add_default_queue(self.name)
+        job = self.workload("Job", "train", 5)
+        job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"] = "default"
+        job["spec"] |= {"suspend": True, "activeDeadlineSeconds": 600}
+        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+        self.write(lambda: self.agent.create(job))
+        until("it runs", lambda: self.status(job).get("ready") == 5)
+        self.waits(lambda: self.agent.patch(job, {"spec": {"suspend": True}}))
+        patiently(lambda: self.agent.delete(job, propagationPolicy="Background"))
 
     def late_stop(self):
         """An approval to stop a workload or a Service without a ready pod ends when its pods become ready."""

@@ -16,6 +16,7 @@ package struct RecentOperation: SchemaObject {
     package var highest: Int?
     package var added: Int?
     package var restoredGPUs: Int?
+    package var restoredReplicas: Int?
 
     package init() {}
 
@@ -35,5 +36,6 @@ package struct RecentOperation: SchemaObject {
             "restoredGPUs", \.restoredGPUs,
             "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
         ),
+        .optional("restoredReplicas", \.restoredReplicas, "For Scale: the replicas that a sync tool will restore."),
     ]
 }

@@ -41,6 +41,7 @@ extension History {
         var addedReplicas: Int?
         /// For Scale: what the target has after a sync tool has reverted the step.
         var restoredGPUs: Int?
+        var restoredReplicas: Int?
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -109,6 +110,7 @@ extension History.Step {
         both.total = total + later.total
         both.addedReplicas = addedReplicas.flatMap { own in later.addedReplicas.map { own + $0 } }
         both.restoredGPUs = [restoredGPUs, later.restoredGPUs].compactMap(\.self).max()
+        both.restoredReplicas = [restoredReplicas, later.restoredReplicas].compactMap(\.self).min()
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

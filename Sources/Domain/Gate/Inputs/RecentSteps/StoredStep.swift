@@ -104,7 +104,7 @@ extension RecentOperation: StoredStep {
         lowest = step.isScale ? step.lowest : nil
         highest = step.isScale ? step.highest : nil
         added = step.isScale ? step.addedReplicas : nil
-        restoredGPUs = step.restoredGPUs
+        (restoredGPUs, restoredReplicas) = (step.restoredGPUs, step.restoredReplicas)
         count = step.count
     }
 
@@ -114,6 +114,7 @@ extension RecentOperation: StoredStep {
             subject: .operation(operation), at: at ?? Timestamp(seconds: 0), requester: requester, agent: agent,
             namespace: namespace, countedKind: kind, name: field, lowest: lowest ?? 0, highest: highest ?? 0,
             count: count, addedReplicas: added.map { Int(Int32(clamping: $0)) },
-            restoredGPUs: restoredGPUs.map { Int(Int32(clamping: $0)) })
+            restoredGPUs: restoredGPUs.map { Int(Int32(clamping: $0)) },
+            restoredReplicas: restoredReplicas.map { max(0, $0) })
     }
 }

@@ -62,8 +62,8 @@ package struct WorkloadState: Sendable, Hashable {
     /// The gate sets these three.
     var lease: PlannedLease?
     var leaseProblem: String?
-    /// Those of its namespace that a lease will stop, whatever depends on them by then.
-    var endingWorkloads: Set<WorkloadID> = []
+    /// See `GateContext.lastingReplicas(in:)`.
+    var lastingReplicas: [WorkloadID: Int] = [:]
     /// Whether the target was created under the request's grant, or is about to be.
     package var isGranted: Bool = false
     /// Under that grant: the UIDs of its objects.

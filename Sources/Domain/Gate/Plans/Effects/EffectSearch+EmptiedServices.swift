@@ -30,7 +30,7 @@ extension EffectSearch {
                 !change.isRolledBack(with: service) || (extent == .part && !emptied.routes.isEmpty)
             else { continue }
             let getsPods: Bool = change.state.neighbors.plannedPods.contains { selector.selects($0.labels) }
-            emptied.isCertain = isCertain && extent != .part && !getsPods
+            emptied.isCertain = emptied.isCertain && isCertain && extent != .part && !getsPods
             add(emptied)
         }
     }
@@ -87,19 +87,20 @@ extension EffectSearch {
         // Before the other pods are looked at, because concurrent writes become known only after the neighbors were read.
         let routes: [ServiceRoute] = routes(to: Self.name(of: service))
         let serving: [PodView] = pods(labelled: selector, withTentativeStops: true).filter(\.isServing)
-        guard serving.count(where: isOfTarget) <= lost, serving.allSatisfy({ isOfTarget($0) || isLeaving($0) }) else {
-            return nil
-        }
+        let staying: [PodView] = serving.filter { isOfTarget($0) || !isLeaving($0) }
+        guard serving.count(where: isOfTarget) <= lost, lasting(staying).allSatisfy(isOfTarget) else { return nil }
         // A selector that is broader than the target's is made for several workloads, such as a release and its canary.
         let isBroader: Bool =
             change.kind != .job
             && (change.before?[path: "selector", "matchLabels"]).texts.keys.contains { selector[$0] == nil }
         let writers: [FieldWriter] = FieldWriter.all(of: service).filter { $0.owns(["spec", "selector"]) }
-        return EmptiedService(
+        var emptied = EmptiedService(
             name: Self.name(of: service), uid: service.objectUID, spec: service["spec"], extent: extent,
             isShared: isBroader || others.contains { isSelected($0.object) } || !serving.allSatisfy(isOfTarget),
             pointedAt: writers.compactMap(\.time).max(), routes: routes, createdAt: PodView(service).createdAt,
             workloadCreatedAt: owner.flatMap { PodView($0).createdAt } ?? change.state.createdAt)
+        emptied.isCertain = staying.allSatisfy(isOfTarget)
+        return emptied
     }
 }
 

@@ -2,7 +2,7 @@ import InterlockAPI
 import JSON
 import KubeCore
 
-/// Nothing holds the end of a workload that an agent has created, so the writes before that end must allow for it.
+/// Nothing holds a sync, or the end of a workload that an agent has created, so the writes before them must allow for them.
 extension EffectSearch {
     /// A first lease on a running workload stops its pods as a scale-down to zero does, only later.
     mutating func searchLateLease() {
@@ -24,13 +24,38 @@ extension EffectSearch {
                 affected: effect.affected, remainingPods: effect.remainingPods)
         }
     }
+
+    /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it does not need the others then.
+    func lasting(_ pods: [PodView]) -> [PodView] {
+        func owner(of pod: PodView) -> (kind: String, name: String) { pod.workload ?? (TargetKind.pod.name, pod.name) }
+        let own: (kind: String, name: String) =
+            (change.kind == .pod ? pods.first(where: isOfTarget).map(owner) : nil) ?? (change.kind.name, change.target)
+        var gone: Set<String> = []
+        for (id, replicas) in change.state.lastingReplicas {
+            guard (id.kind.name, id.name) != own else {
+                if replicas == 0 { return pods }
+                continue
+            }
+            // A StatefulSet removes its highest ordinals, and other controllers their unready pods first.
+            func rank(_ pod: PodView) -> Int { id.kind == .statefulSet ? pod.ordinal : pod.isServing ? 0 : 1 }
+            let group: [PodView] = pods.filter { owner(of: $0) == (id.kind.name, id.name) }
+            gone.formUnion(group.sorted { rank($0) < rank($1) }.dropFirst(replicas).map(\.name))
+        }
+        return pods.filter { !gone.contains($0.name) }
+    }
 }
 
-extension TargetChange {
-    /// Whether a lease will stop this pod, but not the target.
-    func outlasts(_ pod: PodView) -> Bool {
-        let owner: (kind: String, name: String) = pod.workload ?? (TargetKind.pod.name, pod.name)
-        return !state.endingWorkloads.contains(WorkloadID(kind, target))
-            && state.endingWorkloads.contains { ($0.kind.name, $0.name) == owner }
+extension GateContext {
+    /// What the end of a lease or a sync tool will leave of a workload, whatever depends on its pods by then.
+    func lastingReplicas(in namespace: String) -> [WorkloadID: Int] {
+        var replicas: [WorkloadID: Int] = [:]
+        for (id, step) in recentSyncedSizes where step.namespace == namespace {
+            replicas[id] = [replicas[id], step.restoredReplicas].compactMap(\.self).min()
+        }
+        for lease in commitments.leases
+        where lease.namespace == namespace && lease.endedAt == nil && lease.isForeign != true
+            && lease.ending.isCreated == true
+        { replicas[lease.id] = 0 }
+        return replicas
     }
 }

@@ -89,24 +89,23 @@ extension EffectSearch {
         return "\(loss.isCertain ? "interrupts" : "can interrupt") a run on \(loss.ready) pods with GPUs"
     }
 
-    mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?) {
+    /// - Parameter isLater: whether only the `lasting` pods of other workloads count.
+    mutating func judge(_ loss: PodLoss, against budget: JSONValue, newLabels: [String: String]?, isLater: Bool = false)
+    {
         let selector: JSONValue? = budget[path: "spec", "selector"]
         let stopped: Int = loss.turnover.stopped.count { selector.selects($0.labels) }
         let isLeft: Bool = newLabels.map(selector.selects) == false
         let lost: Int = isLeft ? stopped : min(stopped, loss.ready - loss.turnover.remaining)
         guard lost > 0 else { return }
         // The status of a budget lags behind a series of writes, so the pods are counted here.
-        let selected: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true)
+        let present: [PodView] = pods(labelled: selector?["matchLabels"].texts ?? [:], withTentativeStops: true)
             .filter { selector.selects($0.labels) }
+        let later: [PodView] = lasting(present)
+        let selected: [PodView] = isLater ? later : present
         var others: [PodView] = selected.filter { $0.isActive && !isOfTarget($0) }
-        var qualifier: String = ""
         // Autoscalers of workloads that share a budget can all be at their minimum at once.
         if loss.cause != .deletion, !others.isEmpty, budget[path: "spec", "minAvailable"]?.integerValue != nil {
             others = others.atMinimum(of: answer(to: .autoscalers) ?? [])
-            if loss.cause == .fewerReplicas, others.contains(where: { $0.isReady && change.outlasts($0) }) {
-                others.removeAll(where: change.outlasts)
-                qualifier = " without a lease"
-            }
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
         let future: (stops: Int, surplus: Int) = course(
@@ -117,6 +116,7 @@ extension EffectSearch {
             loss.replicas != nil
             && change.state.otherTransitions.contains { $0.spec?["replicas"].podCount == $0.remaining }
         var reported: Int = isOutdated ? 0 : budget[path: "status", "expectedPods"].podCount ?? 0
+        reported -= present.count - selected.count
         // Kubernetes reports no size for a DaemonSet, which replaces a deleted pod only when that is gone.
         if loss.kind == .daemonSet, loss.cause == .deletion, let owner = selected.first(where: isOfTarget)?.workload {
             let set: JSONValue? = answer(to: .all(loss.kind))?.first {
@@ -144,7 +144,11 @@ extension EffectSearch {
         let needed: Int =
             budget[path: "spec", "minAvailable"]?.pods(of: expected, roundingUp: true)
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
-        guard left < needed, unasked.isEmpty else { return }
+        guard unasked.isEmpty else { return }
+        guard left < needed else {
+            return later.count < selected.count ? judge(loss, against: budget, newLabels: newLabels, isLater: true) : ()
+        }
+        let qualifier: String = isLater ? ", without those that a lease or a sync removes," : ""
         let leaves: String = loss.isExact && loss.cause != .rollout && planned == 0 ? "leaves" : "can leave"
         add(
             .workLost,

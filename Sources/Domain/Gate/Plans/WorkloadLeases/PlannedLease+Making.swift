@@ -179,11 +179,8 @@ extension ChangeRequest {
         for (index, change) in request.changes.enumerated() where change.through != nil && change.state.lease == nil {
             request.changes[index].state.lease = PlannedLease(stopping: change, in: namespace, context)
         }
-        let ending: Set<WorkloadID> = Set(
-            context.commitments.leases.lazy.filter {
-                $0.namespace == namespace && $0.endedAt == nil && $0.isForeign != true && $0.ending.isCreated == true
-            }.map(\.id))
-        for index in changes.indices { request.changes[index].state.endingWorkloads = ending }
+        let lasting: [WorkloadID: Int] = context.lastingReplicas(in: namespace)
+        for index in changes.indices { request.changes[index].state.lastingReplicas = lasting }
         return request
     }
 

@@ -1,30 +1,33 @@
 import InterlockAPI
 import JSON
 
-/// A sync tool reverts a reduction without asking anybody, so the GPUs that it frees are no room for other workloads.
+/// A sync tool reverts a new size without asking anybody, so other workloads can count neither on the GPUs that it frees, nor on the pods
+/// that it adds.
 extension GateInput {
-    /// The write takes the fields from the sync tool, so afterward only a record can tell what it will restore. That includes
-    /// an increase, after which a reduction no longer shows the size in the manifest.
+    /// The write takes the fields from the sync tool, so afterward only a record can tell what it will restore.
     var syncedSizes: [History.Step] {
-        workloads.changed.compactMap { workload in
+        changes.compactMap { decoded -> History.Step? in
+            let (change, sizes) = (decoded.change, decoded.workload?.most)
+            let (old, new): (Int?, Int?) =
+                change.through == nil
+                ? (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
+                : (change.state.minReplicasBefore, change.state.minReplicasAfter)
             // An autoscaler's range is a field of the autoscaler.
-            guard workload.most.after.gpusOutside != workload.most.before.gpusOutside,
-                request.changes.first(where: { $0.name == workload.change.stepName })?.takesSyncedField == true
+            guard old != new || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
+                request.changes.first(where: { $0.name == change.stepName })?.takesSyncedField == true
             else { return nil }
             var step: History.Step = History.Step(.operation(.scale), by: request, at: context.now)
-            (step.countedKind, step.name) = (workload.change.kind, workload.change.target)
-            step.restoredGPUs = workload.most.before.gpusOutside
+            (step.countedKind, step.name) = (change.kind, change.target)
+            (step.restoredGPUs, step.restoredReplicas) = (sizes?.before.gpusOutside ?? 0, old)
             return step
         }
     }
 
     /// What sync tools have yet to give back after this request and those of the last hour.
     func gpusAfterSyncs(under policy: CompiledPolicy, in scope: SpendScope) -> Int {
-        let recent: History = context.commitments.operations.history.within(AllowanceReview.window, at: context.now)
         var restored: [String: [WorkloadID: Int]] = [:]
-        for step in recent.steps + syncedSizes {
-            guard let gpus = step.restoredGPUs, let kind = step.countedKind, let name = step.name else { continue }
-            restored[step.namespace, default: [:]].merge([WorkloadID(kind, name): gpus], uniquingKeysWith: max)
+        for (id, step) in context.recentSyncedSizes + syncedSizes.compactMap(\.withSyncedTarget) {
+            restored[step.namespace, default: [:]].merge([id: step.restoredGPUs ?? 0], uniquingKeysWith: max)
         }
         var missing: Int = 0
         for tree in restored.isEmpty ? [] : ownerTrees(under: policy, in: scope) {
@@ -43,6 +46,20 @@ extension GateInput {
         return changed?.most.after
             ?? WorkloadSize(
                 of: tree.branches[id]?.shape, in: tree.namespace, PoolRoom(context.commitments), prices: context.prices)
+    }
+}
+
+extension GateContext {
+    var recentSyncedSizes: [(id: WorkloadID, step: History.Step)] {
+        History(steps: commitments.operations.filter { $0.restoredGPUs != nil }.map(\.step))
+            .within(AllowanceReview.window, at: now).steps.compactMap(\.withSyncedTarget)
+    }
+}
+
+extension History.Step {
+    fileprivate var withSyncedTarget: (id: WorkloadID, step: History.Step)? {
+        guard let countedKind, let name else { return nil }
+        return (WorkloadID(countedKind, name), self)
     }
 }
 
