@@ -660,6 +660,19 @@ class GrantStory(EndStory):
         require(not result.get("isError"), f"check_change failed: {text}")
         return None if "still applies until" in text else json.loads(result["content"][0]["text"])
 
+    def granted_suspension(self):
+        """Kueue resumes a suspended Job at once, so its pods would exist twice."""
+        self.world.kueue.add_default_queue(self.name)
+        self.begin(gpus=4)
+        job = self.named("Job", "train", size=4)
+        job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"] = "default"
+        job["spec"]["suspend"], job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = True, 60
+        self.passes(job)
+        until("it runs", lambda: self.status(job).get("ready") == 4)
+        self.refused(lambda: self.agent.patch(job, {"spec": {"suspend": True}}), "interlock wait")
+        patiently(lambda: self.agent.delete(job, propagationPolicy="Background"))
+        self.note = "the suspension has waited"
+
     def previewed_loss(self):
         """The check of a change reads the pods and budgets around its target, as the request does."""
         item = self.admin.create(self.workload("Deployment", "web", 3, gpus=0))

@@ -91,7 +91,7 @@ extension DecodedChange {
     /// The GPUs of the pods that it stops, and that Kubernetes replaces while they are still terminating.
     var replacedGPUs: Int {
         let isRestored: Bool = change.podsRestoredWhileStopping > 0 && !change.changesTemplate
-        return isRestored || change.isReplacedWhileStopping ? restartedGPUs : 0
+        return isRestored || change.isReplacedWhileStopping || change.isResumedWhileStopping ? restartedGPUs : 0
     }
 
     /// The GPUs of the pods that it can start without changing the size of their workload.
