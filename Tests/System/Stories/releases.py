@@ -288,6 +288,22 @@ class ChartStory(ReleaseStory):
         self.admin.patch(account, {"metadata": {"annotations": {"helm.sh/resource-policy": "keep"}}})
         self.expect('release "web" uninstalled', "uninstall", "web")
 
+    def repaired_settings(self):
+        """The name of a ConfigMap does not hold up the return to the last ready revision."""
+        settings = make("ConfigMap", "grafana-agent", self.name, data={"a": "1"})
+        container = self.web["spec"]["template"]["spec"]["containers"][0]
+        self.web["spec"]["strategy"] = {"type": "Recreate"}
+        container["envFrom"] = [{"configMapRef": {"name": "grafana-agent"}}]
+        self.save(self.web, settings)
+        run("helm", "install", "web", self.chart, "-n", self.name, "--wait")
+        settings["data"]["a"], container["image"] = "2", container["image"] + "-bad"
+        self.save(self.web, settings)
+        run("helm", "upgrade", "web", self.chart, "-n", self.name)
+        until("it is down", lambda: "-bad" in str(self.observer.pods.all(self.name)) and not self.ready_pods("work"))
+        self.refused(lambda: self.agent.patch(settings, {"data": {"a": "3"}}), "can pass for an agent's configuration")
+        text = self.helm("rollback", "web", "1")
+        require("Rollback was a success" in text, f"helm rollback: {text}")
+
     def unasked_settings(self):
         """A command that needs no person can delete its new ConfigMap again, but not while pods will keep using it."""
         settings = make("ConfigMap", "settings", self.name, data={"a": "1"})

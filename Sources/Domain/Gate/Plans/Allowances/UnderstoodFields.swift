@@ -24,7 +24,9 @@ enum UnderstoodFields {
     /// The fields of an existing object that `Reconfigure` covers.
     static func ofConfiguration(_ change: DecodedChange, among fields: [FieldDifference]) -> [FieldDifference] {
         let kind: TargetKind = change.change.kind
-        guard !ProtectedKinds.isDeliveryName(change.change.target, of: kind) else { return [] }
+        // The ConfigMap of an actual agent is protected by its labels, so the name need not hold up the repair of a release.
+        guard !ProtectedKinds.isDeliveryName(change.change.target, of: kind) || change.change.state.removableKeys != nil
+        else { return [] }
         var known: [HarmlessField] = configurable[kind] ?? []
         if let place = podPlaces[kind], kind != .pod, kind != .job { known += podSettings.map { $0.below(place) } }
         let unknown = Set(known.unlisted(among: fields))

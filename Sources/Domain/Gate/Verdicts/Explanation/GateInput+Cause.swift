@@ -50,6 +50,9 @@ extension DecodedChange {
             if grantGaps.contains(where: { $0.value != nil }) {
                 return "has values that no approver has accepted for its grant"
             }
+            if change.before != nil, ProtectedKinds.isDeliveryName(change.target, of: change.kind) {
+                return "changes a ConfigMap whose name can pass for an agent's configuration"
+            }
             if let action = onlyAction, action.operation != nil, action != .scale {
                 return "is the action \(action.rawValue), which no policy lists for this kind in spec.allow"
             }

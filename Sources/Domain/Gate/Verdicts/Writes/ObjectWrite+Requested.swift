@@ -27,8 +27,9 @@ extension ObjectWrite {
         guard live.map({ Self.baseDigest(of: $0, kind: write.target.kind) }) == write.baseDigest,
             (write.verb == .create) == (live == nil)
         else {
-            let event = live == nil ? "was deleted" : write.verb == .create ? "was created" : "was changed"
-            throw Problem(message: "\(title) \(event) after this write was requested", isOutdated: true)
+            let event: String = "\(live == nil ? "was deleted" : "was changed") after this write was requested"
+            let exists: Bool = live != nil && write.verb == .create
+            throw Problem(message: "\(title) \(exists ? "exists already" : event)", isOutdated: true)
         }
         guard let write = write.opened(with: live ?? keyHolder) else {
             throw Problem(

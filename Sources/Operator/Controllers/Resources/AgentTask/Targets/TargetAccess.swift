@@ -146,6 +146,10 @@ struct TargetAccess: Sendable {
             let hasClass = ["gpuClass", "gpuClasses"].contains { change.content?[$0] != nil }
             let required = change.target.kind == .gpuNodePool && !hasClass ? ["spec.gpuClass"] : []
             let fields = (required + status.missingFields).joined(separator: ", ")
+            if change.target.kind == .job {
+                return .rejected(
+                    "a task runs a new Job, and changes no existing one; provide its full spec, including \(fields)")
+            }
             return .rejected(
                 "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
         case .notFound where live != nil: return .outdated
