@@ -14357,7 +14357,7 @@ spec:
                       type: integer
                       format: int64
                     restoredGPUs:
-                      description: "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
+                      description: "For Scale: the most GPUs of the target while a sync tool reverts the change. The field is then only the target's name."
                       type: integer
                       format: int64
                     restoredReplicas:

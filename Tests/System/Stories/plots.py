@@ -72,7 +72,7 @@ METHODS = {
         replaced-release kept-object unasked-settings protected-release halted-cleanup pinned-volumes
         added-autoscaler autoscaled-worker oversized-worker growing-sibling uninstall-gpus taken-upgrade
         scaled-sibling late-service generated-release late-route hook-beside-surge late-budget late-reader
-        recreated-repair summed-outage released-ordinal renamed-server added-sibling
+        recreated-repair summed-outage released-ordinal renamed-server added-sibling repaired-settings
     """,
     "defaults": "default-gpus default-cpus later-defaults unleased-defaults changed-defaults",
     "failure": """
@@ -84,7 +84,7 @@ METHODS = {
         swapping-task persons-range former-autoscaler widened-rollout straggler careless orphans needed-objects backlog
         one-action sweep from-zero preview late-steps cpu-task kept-node priced-takeover pending-rollout
         granted-reload routed-grant carried-approval borrowed-settings granted-ordinal served-deadline
-        previewed-loss
+        previewed-loss granted-suspension
     """,
     "leftover": """
         shared-task shared-lease two-agents plain-delete persons-delete generated-name lost-autoscaler paused-rollout
@@ -128,7 +128,7 @@ METHODS = {
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
         leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
-        synced-sibling resumed-in-queue
+        synced-sibling resumed-in-queue synced-spare synced-image shorter-lease
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

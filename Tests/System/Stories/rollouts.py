@@ -735,6 +735,54 @@ class RolloutStory(Team):
         patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 2}}))
         self.note = "the budget held"
 
+    def synced_spare(self):
+        """Nor can such a replica stand in for a pod of its own workload."""
+        argo = self.admin.named("argocd-controller")
+        chat, store = self.workload("Deployment", "chat", 1, 0), self.workload("StatefulSet", "store", 1, 0)
+        chat["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
+        store["spec"]["podManagementPolicy"] = "Parallel"
+        for item in chat, store:
+            argo.apply(item)
+            patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": 2}}))
+            until("it has grown", lambda item=item: self.status(item).get("readyReplicas") == 2)
+        words = "once a sync tool restores its replicas"
+        self.refused(lambda: self.set_image(self.agent, chat), words)
+        self.refused(lambda: self.agent.delete(make("Pod", "store-0", self.name)), words)
+        patiently(lambda: self.agent.delete(make("Pod", "store-1", self.name)))
+        self.note = "the last ready pods stayed"
+
+    def synced_image(self):
+        """Argo CD reverts an image with a rollout of its own, which needs room."""
+        synced = self.admin.named("argocd-controller").apply(self.workload("Deployment", "chat", 2))
+        other = self.server("search", 2)
+        self.await_gpus(5)
+        self.set_image(self.agent, synced, 2)
+
+        def images():
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == "chat"]
+            return [pod["spec"]["containers"][0]["image"] for pod in pods]
+
+        until("the old pods are gone", lambda: images() == ["example.com/model:2"] * 2)
+        self.pass_second()
+        self.waits(lambda: self.agent.patch(other, {"spec": {"replicas": 4}}))
+        self.set_image(self.agent, synced, 3)
+
+    def shorter_lease(self):
+        """An earlier end stops the pods that a budget has come to need, as a deletion does."""
+        item = self.workload("Deployment", "chat", 2, 0)
+        item["metadata"]["annotations"]["interlock.dev/lease"] = "8h"
+        patiently(lambda: self.agent.create(item))
+        until("it is ready", lambda: self.status(item).get("readyReplicas") == 2)
+        spec = {"minAvailable": 2, "selector": item["spec"]["selector"]}
+        self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
+
+        def lease(length):
+            return lambda: self.agent.patch(item, {"metadata": {"annotations": {"interlock.dev/lease": length}}})
+
+        self.refused(lease("1m"), "Shorten the lease of Deployment chat; this leaves 0 ready pods")
+        patiently(lease("9h"))
+        self.note = "only the earlier end has waited"
+
     def resumed_in_queue(self):
         """Kueue resumes a suspended Job at once, while its earlier pods are still terminating."""
         self.world.kueue.add_default_queue(self.name)

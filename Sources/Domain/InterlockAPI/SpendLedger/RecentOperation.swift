@@ -34,7 +34,7 @@ package struct RecentOperation: SchemaObject {
         .optional("added", \.added, "For Scale: the replicas that it added, less those that it removed."),
         .optional(
             "restoredGPUs", \.restoredGPUs,
-            "For Scale: the GPUs that a sync tool will give the target again. The field is then only the target's name."
+            "For Scale: the most GPUs of the target while a sync tool reverts the change. The field is then only the target's name."
         ),
         .optional("restoredReplicas", \.restoredReplicas, "For Scale: the replicas that a sync tool will restore."),
     ]

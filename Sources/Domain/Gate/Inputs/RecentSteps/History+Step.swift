@@ -39,7 +39,7 @@ extension History {
         var total: Money = .zero
         /// For Scale, where it can be negative. Nil in the ledgers of 0.4.
         var addedReplicas: Int?
-        /// For Scale: what the target has after a sync tool has reverted the step.
+        /// For Scale: the most GPUs, and the replicas, with which a sync tool reverts the step.
         var restoredGPUs: Int?
         var restoredReplicas: Int?
 

@@ -22,7 +22,7 @@ struct PlannedLease: Sendable, Hashable {
     var since: Timestamp?
     /// The budget of its grant.
     var mostTotal: Money?
-    /// Whether the requester has asked for an end before that of its grant.
+    /// Whether the requester has asked for an end before that of its grant or its running lease.
     var isShortened: Bool = false
     /// The length of its grant, for the plan. The rest of that time would change a waiting plan every second.
     var grantLength: DurationString?

@@ -4,7 +4,7 @@ import KubeCore
 
 /// Nothing holds a sync, or the end of a workload that an agent has created, so the writes before them must allow for them.
 extension EffectSearch {
-    /// A first lease on a running workload stops its pods as a scale-down to zero does, only later.
+    /// A first or a shorter lease on a running workload stops its pods as a scale-down to zero does, only later.
     mutating func searchLateLease() {
         guard change.state.grantedUIDs?.contains(change.targetUID ?? "") != true,
             change.direct?.otherFields.contains(where: { $0.path == PlannedLease.annotationPath && $0.to != nil })
@@ -16,7 +16,8 @@ extension EffectSearch {
             end.searchEmptiedServices(isCertain: false)
         }
         // The lease is planned after the neighbors were read, so only now does it matter what its end does.
-        guard let lease = change.state.lease, lease.start == .new, lease.ending.isCreated == true else { return }
+        guard let lease = change.state.lease, lease.start == .new || lease.isShortened, lease.ending.isCreated == true
+        else { return }
         for loss in losses where loss.service.map({ $0.isShared || !$0.routes.isEmpty }) != false {
             let effect: PlannedEffect = loss.effect
             add(
@@ -32,9 +33,10 @@ extension EffectSearch {
             (change.kind == .pod ? pods.first(where: isOfTarget).map(owner) : nil) ?? (change.kind.name, change.target)
         var gone: Set<String> = []
         for (id, replicas) in change.state.lastingReplicas {
-            guard (id.kind.name, id.name) != own else {
+            if (id.kind.name, id.name) == own {
                 if replicas == 0 { return pods }
-                continue
+                // `searchWorkload` judges the smaller size, and only a StatefulSet keeps the replacement of a deleted pod instead.
+                guard change.kind == .pod, id.kind == .statefulSet else { continue }
             }
             // A StatefulSet removes its highest ordinals, and other controllers their unready pods first.
             func rank(_ pod: PodView) -> Int { id.kind == .statefulSet ? pod.ordinal : pod.isServing ? 0 : 1 }
@@ -42,6 +44,13 @@ extension EffectSearch {
             gone.formUnion(group.sorted { rank($0) < rank($1) }.dropFirst(replicas).map(\.name))
         }
         return pods.filter { !gone.contains($0.name) }
+    }
+}
+
+extension TargetChange {
+    /// Nil unless a sync tool is about to restore them.
+    func syncedReplicas(of kind: TargetKind, _ name: String) -> Int? {
+        state.lastingReplicas[WorkloadID(kind, name)].flatMap { $0 > 0 ? $0 : nil }
     }
 }
 

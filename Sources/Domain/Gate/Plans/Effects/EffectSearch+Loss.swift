@@ -20,13 +20,17 @@ struct PodLoss {
     let baseline: PodTurnover
     /// Of the workload afterward; nil for the deletion of a pod.
     var replicas: Int?
-    /// False if it depends on an autoscaler's choice.
+    /// False if it depends on an autoscaler's choice, or on a sync.
     var isCertain: Bool = true
+    /// Whether a sync tool removes the replicas that could stand in for the stopped pods.
+    var isAfterSync: Bool = false
 
     var ready: Int { pods.count(where: \.isReady) }
     var stopsAll: Bool { turnover.remaining == 0 && baseline.remaining > 0 }
     fileprivate var isExact: Bool { isCertain && !turnover.isBound }
-    fileprivate var condition: String { isCertain ? "" : " at the minimum of its autoscaler" }
+    fileprivate var condition: String {
+        isCertain ? "" : isAfterSync ? " once a sync tool restores its replicas" : " at the minimum of its autoscaler"
+    }
 }
 
 /// The one check for all of them, so that the same loss gets the same verdict.

@@ -32,7 +32,7 @@ extension EffectSearch {
         let labels: [String: String] = change.labels.filter { !Self.ownLabels.contains($0.key) }
         // A pod can have labels that its workload does not select by, such as that of a leader.
         let isAlone: Bool = answer(to: .pods(labels))?.count { PodView($0).isServing } == 1
-        let (others, lasting): ([PodTurnover.Pod], Int) = siblings(labelled: isAlone ? [:] : labels)
+        let (others, lasting, isSynced): ([PodTurnover.Pod], Int, Bool) = siblings(labelled: isAlone ? [:] : labels)
         guard unasked.isEmpty else { return _ = answer(to: .budgets) }
         let own = PodTurnover.Pod(labels: change.labels)
         judge(
@@ -40,25 +40,28 @@ extension EffectSearch {
                 cause: .deletion, kind: owner, pods: others + [own],
                 turnover: PodTurnover(stopping: [own], remaining: lasting == 0 ? 0 : others.count),
                 baseline: PodTurnover(stopping: [], remaining: others.count + 1),
-                isCertain: lasting > 0 || others.isEmpty))
+                isCertain: lasting > 0 || others.isEmpty, isAfterSync: isSynced))
     }
 
-    /// The other ready pods of the target's workload, and how many of them no autoscaler can remove before the target is back.
-    private mutating func siblings(labelled labels: [String: String]) -> (all: [PodTurnover.Pod], lasting: Int) {
+    /// The other ready pods of the target's workload, and how many of them no autoscaler or sync tool can remove before the target is back.
+    private mutating func siblings(labelled labels: [String: String]) -> (
+        all: [PodTurnover.Pod], lasting: Int, isSynced: Bool
+    ) {
         let alike: [PodView] = pods(labelled: labels)
-        guard let own = alike.first(where: isOfTarget), let workload = own.workload else { return ([], 0) }
+        guard let own = alike.first(where: isOfTarget), let workload = own.workload else { return ([], 0, false) }
         let all: [PodTurnover.Pod] = alike.filter {
             $0.isServing && !isOfTarget($0) && $0.workload ?? ("", "") == workload
         }
         .map(PodTurnover.Pod.init)
         // Other workloads remove their unready pods first, or wait for them.
-        guard workload.kind == TargetKind.statefulSet.name, !all.isEmpty,
-            let least = autoscalers().first(where: { ($0.kind, $0.name) == workload })?.range.lowerBound,
-            let spec = answer(to: .all(.statefulSet))?.first(where: { Self.name(of: $0) == workload.name })?["spec"],
+        guard workload.kind == TargetKind.statefulSet.name, !all.isEmpty else { return (all, all.count, false) }
+        let minimum: Int? = autoscalers().first { ($0.kind, $0.name) == workload }?.range.lowerBound
+        guard let spec = answer(to: .all(.statefulSet))?.first(where: { Self.name(of: $0) == workload.name })?["spec"],
+            let least = minimum ?? change.syncedReplicas(of: .statefulSet, workload.name),
             spec["podManagementPolicy"] == "Parallel", all.allSatisfy({ $0.ordinal > own.ordinal })
-        else { return (all, all.count) }
+        else { return (all, all.count, false) }
         let end: Int = (spec[path: "ordinals", "start"].podCount ?? 0) + least
-        return (all, all.count { $0.ordinal < end })
+        return (all, all.count { $0.ordinal < end }, minimum == nil)
     }
 
     // MARK: Jobs
@@ -184,6 +187,12 @@ extension EffectSearch {
             let restarted = livePods(isRestarted: true)
         {
             possible = losses(of: restarted, under: range)
+        }
+        if change.through == nil, live.hasOutdated, let size = change.syncedReplicas(of: change.kind, change.target),
+            size < change.after?["replicas"].podCount ?? 0, var loss = losses(of: live, under: size...size).last
+        {
+            loss.isAfterSync = true
+            possible.append(loss)
         }
         // One loss is enough, unless the next one is an outage.
         for loss in possible where found.count == earlier || (loss.stopsAll && !hasOutage) {

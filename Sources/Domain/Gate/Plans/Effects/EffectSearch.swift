@@ -56,10 +56,10 @@ struct EffectSearch {
             searchOverlap()
         }
         if let defaultedPods { _ = answer(to: defaultedPods) }
-        // Concurrent writes become known after the neighbors were read, so nothing answers a query that only they cause.
-        if !unasked.isEmpty, !change.state.otherTransitions.isEmpty, !change.state.neighbors.answers.isEmpty,
-            found.isEmpty
-        {
+        // Concurrent writes and syncs become known after the neighbors were read, so nothing answers a query that only they cause.
+        let meetsWrite: Bool =
+            !change.state.otherTransitions.isEmpty || change.syncedReplicas(of: change.kind, change.target) != nil
+        if !unasked.isEmpty, meetsWrite, !change.state.neighbors.answers.isEmpty, found.isEmpty {
             add(.unknown, "has unknown effects together with another write that stops pods")
         }
         if policies.allows(.repair, on: change.kind), change.through == nil, !isDeletion { repair = searchRepair() }

@@ -72,6 +72,8 @@ extension PlannedLease {
                         ?? Grant.longest,
                     ending: added?.following(running.ending) ?? running.ending,
                     start: isAskedAnew ? .renewed : .continued, since: running.from)
+                lease.isShortened =
+                    isAskedAnew && running.until.map { lease.length.duration < $0 - context.now } == true
             } else if let added, let length = asked ?? byDefault {
                 // A workload that stopped with its last lease is still the agent's own.
                 let isOwn: Bool =

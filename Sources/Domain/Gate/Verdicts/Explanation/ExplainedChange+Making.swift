@@ -72,7 +72,8 @@ extension DecodedChange {
         if differences.map(\.path) == [PlannedLease.annotationPath] || differences.isEmpty,
             let lease = change.state.lease
         {
-            return (lease.start == .renewed ? "Extend the lease of" : "Set a lease on", gpus)
+            let renewal: String = "\(lease.isShortened ? "Shorten" : "Extend") the lease of"
+            return (lease.start == .renewed ? renewal : "Set a lease on", gpus)
         }
         let operation: RoutineOperation? = onlyAction?.operation
         let others = change.direct?.otherFields.map(\.path) ?? []
