@@ -776,11 +776,18 @@ class RolloutStory(Team):
         spec = {"minAvailable": 2, "selector": item["spec"]["selector"]}
         self.admin.create(make("PodDisruptionBudget", "chat", self.name, spec=spec))
 
-        def lease(length):
-            return lambda: self.agent.patch(item, {"metadata": {"annotations": {"interlock.dev/lease": length}}})
+        def lease(length, target=item):
+            return lambda: self.agent.patch(target, {"metadata": {"annotations": {"interlock.dev/lease": length}}})
 
         self.refused(lease("1m"), "Shorten the lease of Deployment chat; this leaves 0 ready pods")
         patiently(lease("9h"))
+        job = self.workload("Job", "train", 1, 0)
+        job["spec"]["activeDeadlineSeconds"] = 3600
+        patiently(lambda: self.agent.create(job))
+        until("it runs", lambda: self.status(job).get("ready"))
+        spec = {"minAvailable": 1, "selector": {"matchLabels": {"role": "train"}}}
+        self.admin.create(make("PodDisruptionBudget", "train", self.name, spec=spec))
+        self.refused(lease("1m", job), "PodDisruptionBudget train requires 1 when its lease ends")
         self.note = "only the earlier end has waited"
 
     def resumed_in_queue(self):

@@ -154,6 +154,27 @@ struct TurnoverTests {
         #expect(live.decide(["replicas": 1]) == .allow)
     }
 
+    @Test("a shorter lease waits as a deletion does, also before its time has begun", arguments: [false, true])
+    func shorterLease(hasBegun: Bool) throws {
+        let live = try Live("Deployment", pods: ["old", "old"], budget: ["minAvailable": 2])
+        var (lease, commitments) = (WorkloadLease(), Commitments(pools: []))
+        (lease.namespace, lease.kind, lease.name, lease.uid) = ("shop", .deployment, "web", "u")
+        (lease.duration, lease.until) = (.hours(8), hasBegun ? live.world.now + .seconds(7_200) : nil)
+        (lease.ending.patch, lease.ending.isCreated) = (["replicas": 0], true)
+        commitments.leases = [lease]
+        let context = GateContext(
+            policies: live.world.policies, prices: PriceTable(books: [Fixture.book()], at: live.world.now),
+            commitments: commitments, now: live.world.now)
+        func losses(with length: JSONValue) -> [String] {
+            let leased = live.object.merging(patch: ["metadata": ["annotations": ["interlock.dev/lease": length]]])
+            let request = live.world.request(ObjectWrite(from: live.object, to: leased))
+            return Gate.assess(request, in: context).plan.changes.flatMap(\.effects).map(\.text)
+        }
+        #expect(
+            losses(with: "1m") == ["leaves 0 ready pods where PodDisruptionBudget web requires 2 when its lease ends"])
+        #expect(losses(with: "9h") == [])
+    }
+
     @Test("of two writes, the one that stops the pods waits")
     func twoSteps() throws {
         #expect(try Live("Deployment", pods: ["old", "bad"], ["replicas": 1]).decide(recreate) == .requireApproval)

@@ -12,8 +12,8 @@ extension GateInput {
                 change.through == nil
                 ? (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
                 : (change.state.minReplicasBefore, change.state.minReplicasAfter)
-            // An autoscaler's range is a field of the autoscaler.
             let surge: Int = change.changesTemplate ? decoded.workload?.rollbackSurgeGPUs ?? 0 : 0
+            // For a workload's range, the written object is its autoscaler.
             guard old != new || surge > 0 || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
                 request.changes.first(where: { $0.name == change.stepName })?.takesSyncedField == true
             else { return nil }

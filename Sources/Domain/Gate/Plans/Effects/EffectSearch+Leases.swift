@@ -4,21 +4,21 @@ import KubeCore
 
 /// Nothing holds a sync, or the end of a workload that an agent has created, so the writes before them must allow for them.
 extension EffectSearch {
-    /// A first or a shorter lease on a running workload stops its pods as a scale-down to zero does, only later.
+    /// A first or a shorter lease on a running workload stops its pods as its deletion does, only later.
     mutating func searchLateLease() {
-        guard change.state.grantedUIDs?.contains(change.targetUID ?? "") != true,
+        guard kinds.mayRunPods(change.kind), change.state.grantedUIDs?.contains(change.targetUID ?? "") != true,
             change.direct?.otherFields.contains(where: { $0.path == PlannedLease.annotationPath && $0.to != nil })
                 == true
         else { return }
-        let losses: [FoundEffect] = trial { end in
-            guard let live = end.livePods(), live.ready > 0 else { return }
-            end.judgeBudgets(of: live.pods.filter(\.isReady))
-            end.searchEmptiedServices(isCertain: false)
-        }
+        let losses: [FoundEffect] = effectsOfDeletion()
         // The lease is planned after the neighbors were read, so only now does it matter what its end does.
         guard let lease = change.state.lease, lease.start == .new || lease.isShortened, lease.ending.isCreated == true
         else { return }
-        for loss in losses where loss.service.map({ $0.isShared || !$0.routes.isEmpty }) != false {
+        // The pods themselves, and a Service that is only theirs, are the agent's to lose.
+        for loss in losses
+        where loss.service.map({ $0.isShared || !$0.routes.isEmpty })
+            ?? (loss.effect.remainingPods != nil || loss.effect.type == .unknown)
+        {
             let effect: PlannedEffect = loss.effect
             add(
                 effect.type, "\(effect.text) when its lease ends", otherOutage: effect.otherOutage,

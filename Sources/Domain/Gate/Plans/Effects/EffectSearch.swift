@@ -91,6 +91,11 @@ struct EffectSearch {
         defer { searchDependents() }
         guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
         guard change.through == nil else { return kinds.mayRunPods(change.kind) ? searchWorkload() : () }
+        searchByKind()
+        searchLateLease()
+    }
+
+    private mutating func searchByKind() {
         switch change.kind {
         case .configMap:
             searchConfigMap()
@@ -105,7 +110,6 @@ struct EffectSearch {
             guard kinds.mayRunPods(change.kind) else { return }
             searchWorkload()
             searchStop()
-            searchLateLease()
             searchPorts()
             // They tell whether the workload is still its creator's own.
             if hasOutage || !parts.isEmpty { _ = answer(to: .autoscalers) }
@@ -141,11 +145,12 @@ struct EffectSearch {
         }
     }
 
-    /// What a further search would find. Only its queries are kept.
-    mutating func trial(_ search: (inout EffectSearch) -> Void) -> [FoundEffect] {
-        var copy: EffectSearch = self
-        copy.found = []
-        search(&copy)
+    /// What the deletion of the target would do to its pods instead. Only the queries of that search are kept.
+    mutating func effectsOfDeletion() -> [FoundEffect] {
+        var (deletion, copy): (TargetChange, EffectSearch) = (change, self)
+        (deletion.operation, deletion.after, deletion.direct) = (.delete, nil, nil)
+        (copy.decoded, copy.found, copy.emptiedServices) = (DecodedChange(deletion), [], [])
+        copy.searchByKind()
         unasked = copy.unasked
         return copy.found
     }

@@ -72,8 +72,9 @@ extension PlannedLease {
                         ?? Grant.longest,
                     ending: added?.following(running.ending) ?? running.ending,
                     start: isAskedAnew ? .renewed : .continued, since: running.from)
-                lease.isShortened =
-                    isAskedAnew && running.until.map { lease.length.duration < $0 - context.now } == true
+                // A lease has no end until its workload has been read.
+                let left: Duration? = running.until.map { $0 - context.now } ?? running.duration?.duration
+                lease.isShortened = isAskedAnew && lease.length.duration < left ?? .zero
             } else if let added, let length = asked ?? byDefault {
                 // A workload that stopped with its last lease is still the agent's own.
                 let isOwn: Bool =
