@@ -158,7 +158,9 @@ struct TurnoverTests {
     func shorterLease(hasBegun: Bool) throws {
         let live = try Live("Deployment", pods: ["old", "old"], budget: ["minAvailable": 2])
         var (lease, commitments) = (WorkloadLease(), Commitments(pools: []))
-        (lease.namespace, lease.kind, lease.name, lease.uid) = ("shop", .deployment, "web", "u")
+        (lease.namespace, lease.kind, lease.name, lease.uid) = (
+            "shop", TargetKind(group: "apps", name: "Deployment"), "web", "u"
+        )
         (lease.duration, lease.until) = (.hours(8), hasBegun ? live.world.now + .seconds(7_200) : nil)
         (lease.ending.patch, lease.ending.isCreated) = (["replicas": 0], true)
         commitments.leases = [lease]
