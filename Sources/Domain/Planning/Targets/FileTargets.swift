@@ -63,7 +63,10 @@ package struct FileTargets: TargetSource {
     }
 
     package func dryRun(job change: TaskChange, of uid: String) -> Result<JSONObject, UnavailableTarget> {
-        .success(JobTemplate.prepared(change.spec ?? [:], on: nil))
+        guard change.spec?["template"] != nil else {
+            return .failure(UnavailableTarget(message: UnavailableTarget.incompleteJob(lacking: "spec.template")))
+        }
+        return .success(JobTemplate.prepared(change.spec ?? [:], on: nil))
     }
 
     package func autoscalers() -> [JSONValue] { others.all(of: .horizontalPodAutoscaler) }

@@ -13,6 +13,10 @@ package struct UnavailableTarget: Error, Sendable, Hashable, CustomStringConvert
         "\(kind) \(name) does not exist in namespace \(namespace)"
     }
 
+    package static func incompleteJob(lacking fields: String) -> String {
+        "a task runs a new Job, and changes no existing one; provide its full spec, including \(fields)"
+    }
+
     /// The message for a missing permission. An administrator grants access to a kind with an aggregated ClusterRole.
     package static func missingRight(to target: ChangeTarget, _ status: Status) -> String {
         """

@@ -148,7 +148,7 @@ struct TargetAccess: Sendable {
             let fields = (required + status.missingFields).joined(separator: ", ")
             if change.target.kind == .job {
                 return .rejected(
-                    "a task runs a new Job, and changes no existing one; provide its full spec, including \(fields)")
+                    UnavailableTarget.incompleteJob(lacking: fields))
             }
             return .rejected(
                 "\(missing(change.target)); check the name, or provide the full spec to create it, including \(fields)")
