@@ -14364,6 +14364,10 @@ spec:
                       description: 'For Scale: the replicas that a sync tool will restore.'
                       type: integer
                       format: int64
+                    restoredStrategy:
+                      description: 'For Scale: the rollout strategy that it will restore.'
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                   required:
                   - operation
                   - namespace

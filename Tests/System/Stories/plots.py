@@ -128,7 +128,8 @@ METHODS = {
         shrunk-task taken-room defaulted-sidecar larger-surge unread-surge unread-breach deeper-breach outdated-job
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
         leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
-        synced-sibling resumed-in-queue synced-spare synced-image shorter-lease
+        synced-sibling resumed-in-queue synced-spare synced-image shorter-lease synced-strategy synced-both
+        room-of-resumption
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -1,5 +1,6 @@
 """Kueue, or a stand-in for it."""
 
+import contextlib
 import json
 import os
 
@@ -16,6 +17,12 @@ class KueueStandIn:
         repeat(self.step)
 
     def add_default_queue(self, namespace):
+        self.namespaces.add(namespace)
+
+    @contextlib.contextmanager
+    def delayed(self, namespace):
+        self.namespaces.discard(namespace)
+        yield
         self.namespaces.add(namespace)
 
     def create(self, workload):
@@ -66,6 +73,10 @@ class Kueue:
                 item["webhooks"] = [hook for hook in item["webhooks"] if hook["rules"][0]["apiGroups"][0] in groups]
                 world.register(item, port, [hook["clientConfig"]["service"]["path"] for hook in item["webhooks"]])
         until("Kueue accepts a queue; see kueue.log", self.add_quota)
+
+    def delayed(self, _):
+        """The real program cannot be held up for one namespace."""
+        return contextlib.nullcontext()
 
     def add_quota(self):
         names = ["nvidia.com/gpu", "cpu", "memory"]

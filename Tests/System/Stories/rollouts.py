@@ -745,7 +745,7 @@ class RolloutStory(Team):
             argo.apply(item)
             patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": 2}}))
             until("it has grown", lambda item=item: self.status(item).get("readyReplicas") == 2)
-        words = "once a sync tool restores its replicas"
+        words = "when a sync tool reverts it"
         self.refused(lambda: self.set_image(self.agent, chat), words)
         self.refused(lambda: self.agent.delete(make("Pod", "store-0", self.name)), words)
         patiently(lambda: self.agent.delete(make("Pod", "store-1", self.name)))
@@ -766,6 +766,57 @@ class RolloutStory(Team):
         self.pass_second()
         self.waits(lambda: self.agent.patch(other, {"spec": {"replicas": 4}}))
         self.set_image(self.agent, synced, 3)
+
+    def synced_strategy(self):
+        """Argo CD reverts an image with the strategy in Git, and not with the gentler one of the agent."""
+        item = self.workload("Deployment", "chat", 2, 0)
+        item["spec"]["strategy"] = {"type": "Recreate"}
+        plain = self.workload("Deployment", "search", 4, 0)
+        plain["spec"]["strategy"] = {"rollingUpdate": {"maxUnavailable": 1}}
+        gentle = {"strategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 0}}}
+        for each in item, plain:
+            self.admin.named("argocd-controller").apply(each)
+            until("it is ready", lambda each=each: self.status(each).get("readyReplicas") == each["spec"]["replicas"])
+        words, media = "before a new one is ready when a sync tool reverts it", "strategic-merge-patch+json"
+        self.refused(lambda: self.agent.patch(item, {"spec": gentle | image(2)}, media=media), words)
+        for each in item, plain:
+            patiently(functools.partial(self.agent.patch, each, {"spec": gentle}))
+        self.refused(lambda: self.set_image(self.agent, item, 2), words)
+        self.set_image(self.agent, plain, 2)
+        self.note = "only the image whose reversal stops all pods has waited"
+
+    def synced_both(self):
+        """It reverts the image and the replicas together, so its rollout has the size in Git."""
+        synced = self.admin.named("argocd-controller").apply(self.workload("Deployment", "chat", 4))
+        self.server("search", 2)
+        self.await_gpus(7)
+        patiently(lambda: self.agent.patch(synced, {"spec": {"replicas": 2}}))
+        until("it has shrunk", lambda: self.observer.existing(self.name, "chat") == 2)
+        self.await_gpus(5)
+        self.waits(lambda: self.set_image(self.agent, synced, 2))
+
+    def queued_job(self, size):
+        self.world.kueue.add_default_queue(self.name)
+        job = self.workload("Job", "train", size)
+        job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"] = "default"
+        job["spec"] |= {"suspend": True, "activeDeadlineSeconds": 600}
+        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+        self.write(lambda: self.agent.create(job))
+        until("it runs", lambda: self.status(job).get("ready") == size)
+        return job
+
+    def room_of_resumption(self):
+        """The pods that Kueue is about to start count before they exist, and at each further suspension."""
+        other, job = self.server("search", 1), self.queued_job(2)
+        suspend = functools.partial(self.agent.patch, job, {"spec": {"suspend": True}})
+        with self.undisturbed(), self.world.kueue.delayed(self.name):
+            patiently(suspend)
+            self.refused(lambda: self.agent.patch(other, {"spec": {"replicas": 4}}), "exceed the limit of 7")
+        until("it runs again", lambda: self.observer.existing(self.name, "train") == 4)
+        self.admin.patch(other, {"spec": {"replicas": 4}})
+        self.await_gpus(9)
+        until("its status shows that", lambda: self.status(job).get("ready") == 2)
+        self.waits(suspend)
 
     def shorter_lease(self):
         """An earlier end stops the pods that a budget has come to need, as a deletion does."""
@@ -792,13 +843,7 @@ class RolloutStory(Team):
 
     def resumed_in_queue(self):
         """Kueue resumes a suspended Job at once, while its earlier pods are still terminating."""
-        self.world.kueue.add_default_queue(self.name)
-        job = self.workload("Job", "train", 5)
-        job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"] = "default"
-        job["spec"] |= {"suspend": True, "activeDeadlineSeconds": 600}
-        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
-        self.write(lambda: self.agent.create(job))
-        until("it runs", lambda: self.status(job).get("ready") == 5)
+        job = self.queued_job(5)
         self.waits(lambda: self.agent.patch(job, {"spec": {"suspend": True}}))
         patiently(lambda: self.agent.delete(job, propagationPolicy="Background"))
 

@@ -1,3 +1,4 @@
+import JSON
 import KubeCore
 
 /// An action that nobody approved. Rates and scale factors count those of the last hour.
@@ -17,6 +18,7 @@ package struct RecentOperation: SchemaObject {
     package var added: Int?
     package var restoredGPUs: Int?
     package var restoredReplicas: Int?
+    package var restoredStrategy: JSONObject?
 
     package init() {}
 
@@ -37,5 +39,6 @@ package struct RecentOperation: SchemaObject {
             "For Scale: the most GPUs of the target while a sync tool reverts the change. The field is then only the target's name."
         ),
         .optional("restoredReplicas", \.restoredReplicas, "For Scale: the replicas that a sync tool will restore."),
+        .optional("restoredStrategy", \.restoredStrategy, "For Scale: the rollout strategy that it will restore."),
     ]
 }

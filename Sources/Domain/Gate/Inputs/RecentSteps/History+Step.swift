@@ -1,4 +1,5 @@
 import InterlockAPI
+import JSON
 import KubeCore
 
 extension History {
@@ -39,9 +40,10 @@ extension History {
         var total: Money = .zero
         /// For Scale, where it can be negative. Nil in the ledgers of 0.4.
         var addedReplicas: Int?
-        /// For Scale: the most GPUs, and the replicas, with which a sync tool reverts the step.
+        /// For Scale: the most GPUs, the replicas and the strategy with which a sync tool reverts the step.
         var restoredGPUs: Int?
         var restoredReplicas: Int?
+        var restoredStrategy: JSONObject?
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -110,7 +112,9 @@ extension History.Step {
         both.total = total + later.total
         both.addedReplicas = addedReplicas.flatMap { own in later.addedReplicas.map { own + $0 } }
         both.restoredGPUs = [restoredGPUs, later.restoredGPUs].compactMap(\.self).max()
-        both.restoredReplicas = [restoredReplicas, later.restoredReplicas].compactMap(\.self).min()
+        both.restoredReplicas = later.restoredReplicas ?? restoredReplicas
+        // A later write can take another field of a strategy that the first one has changed.
+        both.restoredStrategy = restoredStrategy ?? later.restoredStrategy
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

@@ -59,11 +59,12 @@ package struct WorkloadState: Sendable, Hashable {
     package var isWrittenAtOnce: Bool = false
     /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
     package var plannedLease: DurationString?
-    /// The gate sets these three.
+    /// The gate sets these four.
     var lease: PlannedLease?
     var leaseProblem: String?
     /// See `GateContext.lastingReplicas(in:)`.
     var lastingReplicas: [WorkloadID: Int] = [:]
+    var synced: SyncedSpec?
     /// Whether the target was created under the request's grant, or is about to be.
     package var isGranted: Bool = false
     /// Under that grant: the UIDs of its objects.
@@ -71,6 +72,12 @@ package struct WorkloadState: Sendable, Hashable {
 
     package func isUnreadyPod(ofSet name: String) -> Bool {
         owner == .statefulSet && ownerName == name && !PodView(["status": status ?? [:]]).isReady
+    }
+
+    /// The values in the manifest of a sync tool, as far as recent writes have replaced them.
+    struct SyncedSpec: Sendable, Hashable {
+        let replicas: Int?
+        let strategy: JSONObject?
     }
 
     /// The labels of an object before and after a change.

@@ -26,6 +26,23 @@ extension EffectSearch {
         }
     }
 
+    /// A sync tool takes a new template back with the strategy in its manifest, whichever one the agent has set for its own rollout.
+    mutating func lossInSync(of live: LivePods) -> PodLoss? {
+        guard change.through == nil, change.changesTemplate else { return nil }
+        // An earlier change of the strategy becomes known only after the neighbors were read.
+        if change.state.managers.isSynced { _ = answer(to: .budgets) }
+        var reversal: TargetChange = change
+        reversal.after = change.withSyncedStrategy(change.after)
+        guard reversal.after != change.after,
+            change.takenSyncedPaths.contains(where: { $0.hasPrefix("/spec/template") })
+        else { return nil }
+        let size: Int = min(change.after?["replicas"].podCount ?? live.replicas, change.state.synced?.replicas ?? .max)
+        let pods: LivePods = LivePods(ready: live.ready, of: reversal)
+        return PodLoss(
+            cause: .rollout, kind: change.kind, pods: pods.pods, turnover: pods.turnover(withChangeAt: size),
+            baseline: pods.turnover(withoutChangeAt: size), replicas: size, isCertain: false, isAfterSync: true)
+    }
+
     /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it does not need the others then.
     func lasting(_ pods: [PodView]) -> [PodView] {
         func owner(of pod: PodView) -> (kind: String, name: String) { pod.workload ?? (TargetKind.pod.name, pod.name) }
@@ -59,7 +76,7 @@ extension GateContext {
     func lastingReplicas(in namespace: String) -> [WorkloadID: Int] {
         var replicas: [WorkloadID: Int] = [:]
         for (id, step) in recentSyncedSizes where step.namespace == namespace {
-            replicas[id] = [replicas[id], step.restoredReplicas].compactMap(\.self).min()
+            replicas[id] = step.restoredReplicas ?? replicas[id]
         }
         for lease in commitments.leases
         where lease.namespace == namespace && lease.endedAt == nil && lease.isForeign != true

@@ -22,14 +22,14 @@ struct PodLoss {
     var replicas: Int?
     /// False if it depends on an autoscaler's choice, or on a sync.
     var isCertain: Bool = true
-    /// Whether a sync tool removes the replicas that could stand in for the stopped pods.
+    /// Whether it takes the replicas or the strategy that a sync tool restores.
     var isAfterSync: Bool = false
 
     var ready: Int { pods.count(where: \.isReady) }
     var stopsAll: Bool { turnover.remaining == 0 && baseline.remaining > 0 }
     fileprivate var isExact: Bool { isCertain && !turnover.isBound }
     fileprivate var condition: String {
-        isCertain ? "" : isAfterSync ? " once a sync tool restores its replicas" : " at the minimum of its autoscaler"
+        isCertain ? "" : isAfterSync ? " when a sync tool reverts it" : " at the minimum of its autoscaler"
     }
 }
 

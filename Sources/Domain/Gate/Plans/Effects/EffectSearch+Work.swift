@@ -84,6 +84,10 @@ extension EffectSearch {
                 of: all.filter(\.isServing).map(PodTurnover.Pod.init),
                 keeping: isDeletion || isSuspended || hasEarlierDeadline
                     ? 0 : change.after?["parallelism"].podCount ?? 0)
+            if change.isResumedWhileStopping {
+                transition = transition ?? PodTransition(kind: change.kind.name, name: change.target, remaining: .max)
+                transition?.restored = working
+            }
             if stopsAll || hasEarlierDeadline, all.contains(where: \.isServing) {
                 searchEmptiedServices(isCertain: stopsAll)
             }
@@ -192,6 +196,9 @@ extension EffectSearch {
             size < change.after?["replicas"].podCount ?? 0, var loss = losses(of: live, under: size...size).last
         {
             loss.isAfterSync = true
+            possible.append(loss)
+        }
+        if let loss = lossInSync(of: live), possible.allSatisfy({ loss.turnover.remaining < $0.turnover.remaining }) {
             possible.append(loss)
         }
         // One loss is enough, unless the next one is an outage.

@@ -58,7 +58,7 @@ struct EffectSearch {
         if let defaultedPods { _ = answer(to: defaultedPods) }
         // Concurrent writes and syncs become known after the neighbors were read, so nothing answers a query that only they cause.
         let meetsWrite: Bool =
-            !change.state.otherTransitions.isEmpty || change.syncedReplicas(of: change.kind, change.target) != nil
+            !change.state.otherTransitions.isEmpty || change.state.synced != nil
         if !unasked.isEmpty, meetsWrite, !change.state.neighbors.answers.isEmpty, found.isEmpty {
             add(.unknown, "has unknown effects together with another write that stops pods")
         }

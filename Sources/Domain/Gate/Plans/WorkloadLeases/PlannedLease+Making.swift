@@ -183,7 +183,11 @@ extension ChangeRequest {
             request.changes[index].state.lease = PlannedLease(stopping: change, in: namespace, context)
         }
         let lasting: [WorkloadID: Int] = context.lastingReplicas(in: namespace)
-        for index in changes.indices { request.changes[index].state.lastingReplicas = lasting }
+        for (index, change) in changes.enumerated() where change.revisionQuery != nil || !lasting.isEmpty {
+            request.changes[index].state.lastingReplicas = lasting
+            request.changes[index].state.synced = context.syncedSpec(
+                of: WorkloadID(change.kind, change.target), in: namespace)
+        }
         return request
     }
 

@@ -106,7 +106,7 @@ extension GateInput {
         return gpus
     }
 
-    /// The pods that autoscalers, or the owners of deleted pods, can start beside those that stop slowly, as far as the total does
+    /// The pods that autoscalers, queues, or the owners of deleted pods, can start beside those that stop slowly, as far as the total does
     /// not have them.
     private func otherReplacements(in tree: OwnerTree) -> [WorkloadID: Int] {
         guard let objects = context.commitments.existing[tree.namespace]?.workloads else { return [:] }
@@ -119,15 +119,20 @@ extension GateInput {
         let deleted: [PodRecord] = transitions.filter { $0.uid != nil && !changes.contains(where: $0.isAbout) }
             .compactMap { objects.pods[$0.name] }.filter { $0.until == nil }
         let scaled: [WorkloadID] = objects.scalers.values.map(\.target).filter { $0.kind == .deployment }
-        let ids: Set<WorkloadID> = Set(scaled + deleted.compactMap(workload))
+        let queued: [WorkloadID] = transitions.filter { $0.kind == TargetKind.job.name }.map {
+            WorkloadID(.job, $0.name)
+        }
+        let ids: Set<WorkloadID> = Set(scaled + queued + deleted.compactMap(workload))
         guard !ids.isEmpty else { return [:] }
         let pods: [WorkloadID?: [PodRecord]] = Dictionary(
             grouping: objects.pods.values.filter { $0.until == nil }, by: workload)
         var extra: [WorkloadID: Int] = [:]
         for id in ids {
             guard let own = pods[id] else { continue }
-            let most: Int = tree.branches[id]?.shape?.replicas?.most ?? own.count { $0.stopsWithin == nil }
             let recent: Int = transitions.filter { $0.name == id.name }.map(\.restored).reduce(0, +)
+            let most: Int =
+                queued.contains(id)
+                ? recent : tree.branches[id]?.shape?.replicas?.most ?? own.count { $0.stopsWithin == nil }
             let unseen: Int = deleted.count { $0.stopsWithin == nil && workload(of: $0) == id }
             let slow: Int = unseen + max(recent, own.count { $0.stopsWithin ?? 0 > RolloutProgress.briefGrace })
             if slow > 0 { extra[id] = most + slow - max(most, own.count) }
