@@ -62,7 +62,7 @@ package struct WorkloadState: Sendable, Hashable {
     /// The gate sets these four.
     var lease: PlannedLease?
     var leaseProblem: String?
-    /// See `GateContext.lastingReplicas(in:)`.
+    /// See `GateContext.lastingReplicas(in:synced:)`.
     var lastingReplicas: [WorkloadID: Int] = [:]
     var synced: SyncedSpec?
     /// Whether the target was created under the request's grant, or is about to be.

@@ -12,16 +12,16 @@ extension GateInput {
                 change.through == nil
                 ? (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
                 : (change.state.minReplicasBefore, change.state.minReplicasAfter)
-            let surge: Int = decoded.workload?.gpusDuringSync ?? 0
+            let peak: Int = decoded.workload?.gpusDuringSync ?? 0
             let changesStrategy: Bool = change.before?[change.strategyField] != change.after?[change.strategyField]
             // For a workload's range, the written object is its autoscaler.
-            guard old != new || changesStrategy || surge > 0 || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
+            guard old != new || changesStrategy || peak > 0 || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
                 let taken = request.changes.first(where: { $0.name == change.stepName })?.takenSyncedPaths,
                 !taken.isEmpty
             else { return nil }
             var step: History.Step = History.Step(.operation(.scale), by: request, at: context.now)
             (step.countedKind, step.name) = (change.kind, change.target)
-            step.restoredGPUs = max(sizes?.before.gpusOutside ?? 0, surge)
+            step.restoredGPUs = max(sizes?.before.gpusOutside ?? 0, peak)
             if taken.contains("/spec/replicas") || taken.contains("/spec/minReplicas") { step.restoredReplicas = old }
             if taken.contains(where: { $0.hasPrefix("/spec/\(change.strategyField)") }) {
                 step.restoredStrategy = change.before?[change.strategyField]?.objectValue
@@ -52,9 +52,10 @@ extension GateContext {
             .within(AllowanceReview.window, at: now).steps.compactMap(\.withSyncedTarget)
     }
 
-    /// What the recent writes to a workload have taken from its sync tool; nil if they have taken nothing.
-    func syncedSpec(of id: WorkloadID, in namespace: String) -> WorkloadState.SyncedSpec? {
-        History(steps: recentSyncedSizes.filter { $0.id == id && $0.step.namespace == namespace }.map(\.step)).sum.map {
+    /// What the recent writes to each workload have taken from its sync tool.
+    func syncedSpecs(in namespace: String) -> [WorkloadID: WorkloadState.SyncedSpec] {
+        let steps: [(WorkloadID, History.Step)] = recentSyncedSizes.filter { $0.step.namespace == namespace }
+        return Dictionary(steps) { $0.merged(with: $1) }.mapValues {
             WorkloadState.SyncedSpec(replicas: $0.restoredReplicas, strategy: $0.restoredStrategy)
         }
     }

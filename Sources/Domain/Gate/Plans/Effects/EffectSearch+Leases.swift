@@ -73,11 +73,8 @@ extension TargetChange {
 
 extension GateContext {
     /// What the end of a lease or a sync tool will leave of a workload, whatever depends on its pods by then.
-    func lastingReplicas(in namespace: String) -> [WorkloadID: Int] {
-        var replicas: [WorkloadID: Int] = [:]
-        for (id, step) in recentSyncedSizes where step.namespace == namespace {
-            replicas[id] = step.restoredReplicas ?? replicas[id]
-        }
+    func lastingReplicas(in namespace: String, synced: [WorkloadID: WorkloadState.SyncedSpec]) -> [WorkloadID: Int] {
+        var replicas: [WorkloadID: Int] = synced.compactMapValues(\.replicas)
         for lease in commitments.leases
         where lease.namespace == namespace && lease.endedAt == nil && lease.isForeign != true
             && lease.ending.isCreated == true
