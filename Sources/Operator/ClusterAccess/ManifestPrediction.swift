@@ -1,4 +1,5 @@
 import JSON
+import KubeCore
 
 /// Finds out with dry runs what a tool such as Helm or kubectl would store for a manifest. `interlock submit` and the
 /// webhook both use it, so that they plan the same writes.
@@ -24,7 +25,7 @@ package enum ManifestPrediction {
                     ?? live.merging(patch: manifest)
                     .removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
                 return try await replace(merged).merging(patch: withoutStatus)
-            } catch { throw rejection }
+            } catch { throw (error as? Status)?.code == 503 ? error : rejection }
         }
         let pruned: JSONValue = result.removingFields(of: earlier.withoutIdentity, missingIn: manifest.withAnnotations)
         // The API server sets the defaults of the removed fields again.

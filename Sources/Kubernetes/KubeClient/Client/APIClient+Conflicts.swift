@@ -36,6 +36,23 @@ extension APIClient {
         }
     }
 
+    /// What the API server would store if the object were replaced, whatever was written since it was read.
+    ///
+    /// A controller can write the status at any moment, and a custom resource cannot be replaced without a version.
+    package func dryRunUpdate(_ kind: ResourceKind, namespace: String, name: String, object: JSONValue)
+        async throws(APIError) -> JSONValue
+    {
+        var (object, isOutdated): (JSONValue, Bool) = (object, false)
+        return try await retryOnConflict { () async throws(APIError) in
+            if isOutdated {
+                let stored: JSONValue = try await get(kind, namespace: namespace, name: name)
+                object["metadata"]?["resourceVersion"] = stored[path: "metadata", "resourceVersion"]
+            }
+            isOutdated = true
+            return try await update(kind, namespace: namespace, name: name, object: object, dryRun: true)
+        }
+    }
+
     /// Reads an object, changes it and writes it back, and retries after a conflict.
     ///
     /// - Parameter change: returns the changed object, or nil to write nothing. It may be called more

@@ -71,9 +71,13 @@ public struct APIClusterClient: ClusterClient {
 
     public func dryRun(replacing reference: ResourceReference, with object: JSONValue) async throws -> JSONValue {
         do {
-            return try await client.update(
-                reference.kind, namespace: reference.key.namespace, name: reference.key.name, object: object,
-                dryRun: true)
+            return try await client.dryRunUpdate(
+                reference.kind, namespace: reference.key.namespace, name: reference.key.name, object: object)
+        } catch  where error.isConflict {
+            // Callers take a conflict for a fault of the object, and this one passes.
+            throw Status(
+                code: 503, reason: "ServiceUnavailable",
+                message: "\(reference.kind.kind) \(reference.key.name) was written during each of its dry runs")
         } catch {
             throw Self.statusOrError(error)
         }

@@ -26,8 +26,8 @@ extension ClusterSession {
                     kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), fieldManager: manager,
                     force: true, dryRun: true)
             } replace: {
-                try await client.update(
-                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), dryRun: true)
+                try await client.dryRunUpdate(
+                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0))
             }
             writes.append(ObjectWrite(from: live, to: result).inEarlierOrder)
         }

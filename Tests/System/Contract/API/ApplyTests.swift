@@ -49,6 +49,23 @@ extension ContractSuite {
             }
         }
 
+        @Test("the dry run of a replacement has its result although the object was written after it was read")
+        func outdatedDryRun() async throws {
+            try await Sandbox.open { sandbox in
+                let (client, namespace) = (sandbox.client, sandbox.namespace)
+                let read = try await client.apply(
+                    GPUNodePool.kind, namespace: namespace, name: "pool", object: pool(["replicas": 2]),
+                    fieldManager: "one")
+                _ = try await client.mergePatch(
+                    GPUNodePool.kind, namespace: namespace, name: "pool", patch: ["metadata": ["labels": ["a": "b"]]])
+                let result = try await client.dryRunUpdate(
+                    GPUNodePool.kind, namespace: namespace, name: "pool",
+                    object: read.merging(patch: ["spec": ["replicas": 3]]))
+                #expect(result[path: "spec", "replicas"] == 3)
+                #expect(try await replicas(sandbox) == 2, "a dry run stores nothing")
+            }
+        }
+
         @Test("a field is removed when its last owner leaves it out")
         func removal() async throws {
             try await Sandbox.open { sandbox in
