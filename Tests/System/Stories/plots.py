@@ -129,7 +129,7 @@ METHODS = {
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
         leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
         synced-sibling resumed-in-queue synced-spare synced-image shorter-lease synced-strategy synced-both
-        room-of-resumption
+        room-of-resumption shorter-task deleted-task piled-suspensions
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

@@ -795,12 +795,12 @@ class RolloutStory(Team):
         self.await_gpus(5)
         self.waits(lambda: self.set_image(self.agent, synced, 2))
 
-    def queued_job(self, size):
+    def queued_job(self, size, grace=60):
         self.world.kueue.add_default_queue(self.name)
         job = self.workload("Job", "train", size)
         job["metadata"]["labels"]["kueue.x-k8s.io/queue-name"] = "default"
         job["spec"] |= {"suspend": True, "activeDeadlineSeconds": 600}
-        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 60
+        job["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = grace
         self.write(lambda: self.agent.create(job))
         until("it runs", lambda: self.status(job).get("ready") == size)
         return job
@@ -840,6 +840,46 @@ class RolloutStory(Team):
         self.admin.create(make("PodDisruptionBudget", "train", self.name, spec=spec))
         self.refused(lease("1m", job), "PodDisruptionBudget train requires 1 when its lease ends")
         self.note = "only the earlier end has waited"
+
+    def leased_by_task(self, name, is_needed):
+        item = self.workload("Deployment", name, 2, 0)
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+        task = self.request(name, changes=[{"name": name, "target": target, "spec": item["spec"]}], lease="8h")
+        until("the task has succeeded", lambda: self.status(task).get("phase") == "Succeeded")
+        until("its pods are ready", lambda: len(self.ready_pods(name)) == 2)
+        if is_needed:
+            spec = {"minAvailable": 2, "selector": item["spec"]["selector"]}
+            self.admin.create(make("PodDisruptionBudget", name, self.name, spec=spec))
+        return task
+
+    def shorter_task(self):
+        """The same if a task asks for the earlier end."""
+        task = self.leased_by_task("chat", is_needed=True)
+        patiently(lambda: self.agent.patch(task, {"spec": {"lease": "1m"}}))
+        status = until("it is planned", lambda: (found := self.status(task))["observedGeneration"] == 2 and found)
+        require(status["phase"] == "AwaitingApproval", f"the shorter lease has passed: {status['message']}")
+        require("PodDisruptionBudget chat requires 2 when its lease ends" in str(status["plan"]), str(status["plan"]))
+        self.note = "the earlier end has waited"
+
+    def deleted_task(self):
+        """An agent that removes its finished tasks ends only the workloads that nobody else needs."""
+        for task in self.leased_by_task("needed", is_needed=True), self.leased_by_task("spare", is_needed=False):
+            patiently(functools.partial(self.agent.delete, task))
+        until("the spare workload has ended", lambda: not self.ready_pods("spare"), 180)
+        require(not any(life.deleted for life in self.observer.of(self.name, "needed")), "the budget was broken")
+        require("it runs until its lease ends" in str(self.events()), "no event says why it still runs")
+        self.note = "the budget held"
+
+    def piled_suspensions(self):
+        """Pods with the default grace period are gone soon, but each suspension would add more of them."""
+        job = self.queued_job(3, grace=30)
+        suspend = functools.partial(self.agent.patch, job, {"spec": {"suspend": True}})
+        with self.undisturbed():
+            with self.world.kueue.delayed(self.name):
+                patiently(suspend)
+                until("its pods stop", lambda: self.status(job).get("terminating"))
+            until("it runs again", lambda: self.status(job).get("active") == 3)
+            self.waits(suspend)
 
     def resumed_in_queue(self):
         """Kueue resumes a suspended Job at once, while its earlier pods are still terminating."""

@@ -46,7 +46,7 @@ extension APIClient {
         return try await retryOnConflict { () async throws(APIError) in
             if isOutdated {
                 let stored: JSONValue = try await get(kind, namespace: namespace, name: name)
-                object["metadata"]?["resourceVersion"] = stored[path: "metadata", "resourceVersion"]
+                for field in ["resourceVersion", "uid"] { object["metadata"]?[field] = stored[path: "metadata", field] }
             }
             isOutdated = true
             return try await update(kind, namespace: namespace, name: name, object: object, dryRun: true)

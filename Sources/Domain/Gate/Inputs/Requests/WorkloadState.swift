@@ -59,6 +59,8 @@ package struct WorkloadState: Sendable, Hashable {
     package var isWrittenAtOnce: Bool = false
     /// The lease that the admitted plan of a direct write has, even if its policy has changed since.
     package var plannedLease: DurationString?
+    /// For the change of a task: whether a running lease will stop the whole target, so that the task's own could shorten it.
+    package var endsWithLease: Bool = false
     /// The gate sets these four.
     var lease: PlannedLease?
     var leaseProblem: String?

@@ -6,19 +6,16 @@ import KubeCore
 extension EffectSearch {
     /// A first or a shorter lease on a running workload stops its pods as its deletion does, only later.
     mutating func searchLateLease() {
-        guard kinds.mayRunPods(change.kind), change.state.grantedUIDs?.contains(change.targetUID ?? "") != true,
-            change.direct?.otherFields.contains(where: { $0.path == PlannedLease.annotationPath && $0.to != nil })
-                == true
+        let isAnnotated: Bool =
+            change.direct?.otherFields.contains { $0.path == PlannedLease.annotationPath && $0.to != nil } == true
+        guard isAnnotated || change.state.endsWithLease, kinds.mayRunPods(change.kind),
+            change.state.grantedUIDs?.contains(change.targetUID ?? "") != true
         else { return }
         let losses: [FoundEffect] = effectsOfDeletion()
         // The lease is planned after the neighbors were read, so only now does it matter what its end does.
         guard let lease = change.state.lease, lease.start == .new || lease.isShortened, lease.ending.isCreated == true
         else { return }
-        // The pods themselves, and a Service that is only theirs, are the agent's to lose.
-        for loss in losses
-        where loss.service.map({ $0.isShared || !$0.routes.isEmpty })
-            ?? (loss.effect.remainingPods != nil || loss.effect.type == .unknown)
-        {
+        for loss in losses where loss.objectsToEarlyEnd {
             let effect: PlannedEffect = loss.effect
             add(
                 effect.type, "\(effect.text) when its lease ends", otherOutage: effect.otherOutage,
@@ -61,6 +58,22 @@ extension EffectSearch {
             gone.formUnion(group.sorted { rank($0) < rank($1) }.dropFirst(replicas).map(\.name))
         }
         return pods.filter { !gone.contains($0.name) }
+    }
+}
+
+extension FoundEffect {
+    /// The pods of a leased workload, and a Service that is only theirs, are the agent's to lose.
+    fileprivate var objectsToEarlyEnd: Bool {
+        service.map { $0.isShared || !$0.routes.isEmpty } ?? (effect.remainingPods != nil || effect.type == .unknown)
+    }
+}
+
+extension PolicySet {
+    /// What others lose if a leased workload stops now; nil if nothing.
+    ///
+    /// - Parameter deletion: of that workload, with its neighbors.
+    package func lossOfEarlyEnd(like deletion: TargetChange) -> String? {
+        EffectSearch(DecodedChange(deletion), under: self).found.first(where: \.objectsToEarlyEnd)?.effect.text
     }
 }
 

@@ -141,9 +141,14 @@ extension TargetChange {
     }
 
     /// The same for the suspension of a running Job in a queue. It keeps its admission, so Kueue resumes it at once.
+    ///
+    /// Pods that stop within moments count from the second suspension on, because repeating it would pile them up.
     var isResumedWhileStopping: Bool {
-        kind == .job && queue != nil && before?["suspend"] == false && after?["suspend"] == true
-            && after?["podReplacementPolicy"] != "Failed" && state.status?["active"].podCount ?? 0 > 0 && hasSlowPods
+        guard kind == .job, queue != nil, before?["suspend"] == false, after?["suspend"] == true,
+            after?["podReplacementPolicy"] != "Failed"
+        else { return false }
+        return state.status?["terminating"].podCount ?? 0 > 0
+            || (state.status?["active"].podCount ?? 0 > 0 && hasSlowPods)
     }
 
     /// The replicas to which it raises an autoscaled workload, directly or through the minimum; nil for any other change.

@@ -228,6 +228,11 @@ extension WorkloadLease {
         endedAt == nil && hasTarget(of: change, in: place)
     }
 
+    /// Whether its end will stop all pods of the target of a change.
+    package func stops(_ change: TargetChange, in place: String) -> Bool {
+        ending.isCreated == true && isAbout(change, in: place)
+    }
+
     func hasTarget(of change: TargetChange, in place: String) -> Bool {
         namespace == place && kind == change.kind && name == change.target && change.targetUID != nil
             && (uid == nil || uid == change.targetUID)

@@ -36,6 +36,13 @@ struct LeaseReporter {
         return canceled
     }
 
+    /// For a lease that outlasts its deleted task.
+    func reportOwnEnd(of lease: WorkloadLease, because loss: String) {
+        let note: String =
+            "its task was deleted, but it runs until its lease ends, because stopping it now \(loss); to stop it earlier, scale or delete it"
+        record(lease, EventReason.drainCanceled, note, isWarning: false)
+    }
+
     private func record(_ lease: WorkloadLease, _ reason: String, _ note: String, isWarning: Bool) {
         context.events.record(
             ObservedEvent(

@@ -3,7 +3,6 @@ import InterlockAPI
 import JSON
 import KubeCore
 import KubeRuntime
-import Logging
 import Providers
 import Synchronization
 
@@ -195,10 +194,17 @@ struct WorkloadLeaseReconciler: Reconciler {
                 $0.pendingUntil == nil && $0.noticeAt == nil && !isDue($0, grants, at: context.now())
             })
         @Sendable func step(_ lease: WorkloadLease, isNeighborShrinking: Bool = false) async throws -> LeaseStep? {
-            try await WorkloadEnder(
-                stored: lease, lease: current(lease, grants), pipeline: pipeline, reader: reader, costs: costs
+            var present: WorkloadLease = current(lease, grants)
+            var term: LeaseStep.Term? = term(of: lease, grants, at: context.now())
+            if term != nil, lease.stoppedAt == nil, grant(of: lease, grants) == nil,
+                await !confirmEndWithTask(of: &present, reader)
+            {
+                term = nil
+            }
+            return try await WorkloadEnder(
+                stored: lease, lease: present, pipeline: pipeline, reader: reader, costs: costs
             )
-            .step(term: await confirmedTerm(of: lease, grants), isNeighborShrinking: isNeighborShrinking)
+            .step(term: term, isNeighborShrinking: isNeighborShrinking)
         }
         var steps: [WorkloadLease: LeaseStep] = [:]
         try await withThrowingTaskGroup(of: (WorkloadLease, LeaseStep?).self) { group in
@@ -254,24 +260,6 @@ struct WorkloadLeaseReconciler: Reconciler {
         return LeaseStep.Term(
             until: now, noticeAt: now, shortestNotice: Self.noticeWithoutTask,
             cause: "its task was deleted, so its time ends")
-    }
-
-    /// A cache that lacks a task is no reason to end anything.
-    private func confirmedTerm(of lease: WorkloadLease, _ grants: [AgentTask]) async -> LeaseStep.Term? {
-        let term: LeaseStep.Term? = term(of: lease, grants, at: context.now())
-        guard term != nil, lease.stoppedAt == nil, grant(of: lease, grants) == nil else { return term }
-        let key = ObjectKey(namespace: lease.namespace, name: lease.task ?? "")
-        do {
-            guard let task = try await context.client.get(ResourceReference(kind: AgentTask.kind, key: key)) else {
-                return term
-            }
-            return task[path: "status", "grant", "id"]?.stringValue == lease.grant ? nil : term
-        } catch {
-            context.logger.warning(
-                "cannot confirm that a task was deleted; its lease keeps its own end",
-                metadata: ["task": "\(key)", "error": "\(error)"])
-            return nil
-        }
     }
 
     private func isDue(_ lease: WorkloadLease, _ grants: [AgentTask], at now: Timestamp) -> Bool {

@@ -34,6 +34,8 @@ extension TargetAccess {
             change.state.seenRevisions = context.cluster.workloads.readyRevisions.of(
                 WorkloadID(change.kind, change.target), in: task.namespace)
         }
+        change.state.endsWithLease =
+            change.direct == nil && context.cluster.workloadLeases.contains { $0.stops(change, in: task.namespace) }
         return try await workloads.withNeighbors(change, under: policies)
     }
 }
