@@ -6,6 +6,33 @@ import KubeCore
 package enum ManifestPrediction {
     package typealias DryRun = (JSONValue) async throws -> JSONValue
 
+    private static let attempts: Int = 3
+
+    /// A predicted result, and the version of the object that it starts from.
+    ///
+    /// A dry run sees the latest version. What others have written since `live` was read, such as the replicas of an autoscaler, would
+    /// otherwise look like a part of the write.
+    package static func consistent(
+        startingFrom live: JSONValue?, read: () async throws -> JSONValue?,
+        predict: (JSONValue?) async throws -> JSONValue
+    ) async throws -> (live: JSONValue?, result: JSONValue) {
+        func field(_ name: String, of object: JSONValue?) -> JSONValue? { object?[path: "metadata", name] }
+        var live: JSONValue? = live
+        for _ in 1..<attempts {
+            let result: JSONValue = try await predict(live)
+            guard live != nil, field("resourceVersion", of: result) != field("resourceVersion", of: live) else {
+                return (live, result)
+            }
+            let latest: JSONValue? = try await read()
+            // A new status leaves the generation as it is.
+            if let generation = field("generation", of: live), generation == field("generation", of: latest) {
+                return (live, result)
+            }
+            live = latest
+        }
+        return (live, try await predict(live))
+    }
+
     /// - Parameters:
     ///   - earlier: the manifest whose other fields the tool removes; nil if it leaves that to a server-side apply.
     ///   - live: the object; nil if it does not exist.

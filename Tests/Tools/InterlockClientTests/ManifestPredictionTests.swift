@@ -14,6 +14,19 @@ struct ManifestPredictionTests {
         #expect(ObjectWrite(from: manifest.merging(patch: ["status": ["replicas": 1]]), to: result).isEmpty)
     }
 
+    @Test("replicas that an autoscaler sets between the read and the dry run are no part of the write")
+    func scaledMeanwhile() async throws {
+        func version(_ number: Int64) -> JSONValue {
+            [
+                "metadata": ["resourceVersion": .string("\(number)"), "generation": .integer(number)],
+                "spec": ["replicas": .integer(number)],
+            ]
+        }
+        let (live, result) = try await ManifestPrediction.consistent(
+            startingFrom: version(2), read: { version(3) }, predict: { _ in version(3) })
+        #expect(live?["spec"] == result["spec"])
+    }
+
     @Test("a port that replaces one of the same name is predicted, although the API server rejects both together")
     func replacedPort() async throws {
         struct DuplicateName: Error {}

@@ -19,15 +19,19 @@ extension ClusterSession {
         for manifest in manifests.objects {
             progress("checking \(manifest.objectTitle)")
             let (kind, key) = try await place(of: manifest)
-            let live = try await find(kind, namespace: key.namespace, name: key.name)
-            let earlier = live.flatMap { previous.objects.first(where: manifest.isSameObject) ?? $0.lastApplied }
-            let result: JSONValue = try await ManifestPrediction.result(of: manifest, after: earlier, on: live) {
-                try await client.apply(
-                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0), fieldManager: manager,
-                    force: true, dryRun: true)
-            } replace: {
-                try await client.dryRunUpdate(
-                    kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0))
+            func read() async throws -> JSONValue? { try await find(kind, namespace: key.namespace, name: key.name) }
+            let (live, result) = try await ManifestPrediction.consistent(startingFrom: try await read(), read: read) {
+                live in
+                let earlier = live.flatMap { previous.objects.first(where: manifest.isSameObject) ?? $0.lastApplied }
+                return try await ManifestPrediction.result(of: manifest, after: earlier, on: live) {
+                    try await client.apply(
+                        kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0),
+                        fieldManager: manager,
+                        force: true, dryRun: true)
+                } replace: {
+                    try await client.dryRunUpdate(
+                        kind, namespace: key.namespace, name: key.name, object: Self.asPreview($0))
+                }
             }
             writes.append(ObjectWrite(from: live, to: result).inEarlierOrder)
         }

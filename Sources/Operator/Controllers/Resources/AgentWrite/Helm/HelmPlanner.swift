@@ -264,28 +264,36 @@ struct HelmPlanner: Sendable {
                 after: earlier.map { Self.stored($0.merging(patch: ["stringData": .null])) }, on: live,
                 apply: { (live ?? [:]).merging(patch: $0) }, replace: { $0 })
             return ObjectWrite(from: live, to: result)
-        case .found(let reference, let live):
+        case .found(let reference, let found):
+            let (live, result) = try await ManifestPrediction.consistent(
+                startingFrom: found, read: { try await client.get(reference) },
+                predict: {
+                    try await self.result(of: manifest, after: earlier, isApplied: isApplied, on: $0, reference)
+                })
+            let write = ObjectWrite(from: live, to: result)
             // A rollback does not render the chart again, so its random values are known.
-            func prediction(_ result: JSONValue) -> ObjectWrite {
-                let write = ObjectWrite(from: live, to: result)
-                return command == .rollback || !isApplied ? write.inEarlierOrder : write.asPredicted
-            }
-            func replace(_ object: JSONValue) async throws -> JSONValue {
-                try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
-            }
-            if !isServerSide, let live,
-                let merged = try ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
-            {
-                return prediction(try await replace(merged).merging(patch: ["status": .null]))
-            }
-            // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
-            let removed: JSONValue? =
-                !isServerSide || (isApplied && !wasServerSide)
-                ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live?.withoutUnownedReplicas, before: manifest)
-            let result: JSONValue = try await ManifestPrediction.result(
-                of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
-            return prediction(result)
+            return command == .rollback || !isApplied ? write.inEarlierOrder : write.asPredicted
         }
+    }
+
+    private func result(
+        of manifest: JSONValue, after earlier: JSONValue?, isApplied: Bool, on live: JSONValue?,
+        _ reference: ResourceReference
+    ) async throws -> JSONValue {
+        func replace(_ object: JSONValue) async throws -> JSONValue {
+            try await account.ifNeeded { try await client.dryRun(replacing: reference, with: object) }
+        }
+        if !isServerSide, let live,
+            let merged = try ClientSideMerge.result(of: manifest, after: earlier ?? [:], on: live)
+        {
+            return try await replace(merged).merging(patch: ["status": .null])
+        }
+        // A server-side apply keeps the fields that another manager has set, also where Helm then sets the same value.
+        let removed: JSONValue? =
+            !isServerSide || (isApplied && !wasServerSide)
+            ? earlier : isApplied ? nil : earlier?.fields(takenFrom: live?.withoutUnownedReplicas, before: manifest)
+        return try await ManifestPrediction.result(
+            of: manifest, after: removed, on: live, apply: { try await dryRun(reference, $0) }, replace: replace)
     }
 
     private func deletion(of manifest: JSONValue, unless isKept: (JSONValue) -> Bool) async throws -> ObjectWrite? {
