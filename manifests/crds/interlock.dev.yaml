@@ -14368,6 +14368,9 @@ spec:
                       description: 'For Scale: the rollout strategy that it will restore.'
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                    restoresTemplate:
+                      description: 'For Scale: whether its sync will replace the pods.'
+                      type: boolean
                   required:
                   - operation
                   - namespace

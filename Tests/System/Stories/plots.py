@@ -59,6 +59,7 @@ NAMED = {
 # The stories that are methods of a class, by the key of that class in run.py.
 METHODS = {
     "chart": """
+        widened-range
         rollback-hook stuck-sibling raised-autoscaler traded-room reloaded-release annotated-release halted-release
         added-job random-chart rolled-chart large-release smaller-pods fewer-pods gpu-hook budgeted-autoscaler hotfix
         merged-lists shared-lists changed-port scaled-by-hand adopted-objects duplicate-keys beside-duplicates
@@ -129,7 +130,8 @@ METHODS = {
         growing-outage deleted-schedule defaulted-container rolling-ordinal rolling-budget rolling-range failed-ordinal
         leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
         synced-sibling resumed-in-queue synced-spare synced-image shorter-lease synced-strategy synced-both
-        room-of-resumption shorter-task deleted-task piled-suspensions
+        room-of-resumption shorter-task deleted-task piled-suspensions synced-rollout synced-range synced-volumes
+        synced-settings
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

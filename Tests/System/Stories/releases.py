@@ -807,6 +807,20 @@ class ChartStory(ReleaseStory):
     def shared_lists(self):
         self.merged_lists("--server-side=true")
 
+    def widened_range(self):
+        """The write of an autoscaler makes that of its workload depend on further objects, which must be read."""
+        del self.web["spec"]["replicas"]
+        scaler = self.scaler_of("work", 5, 2)
+        self.save(self.web, scaler)
+        self.install_under_limit(4)
+        self.admin.named("kube-controller-manager").patch(self.web, {"spec": {"replicas": 4}}, "/scale")
+        until("the rollouts have finished", self.is_rolled_out, every=1)
+        self.web["spec"]["template"]["spec"]["containers"][0]["image"] = "example.com/model:2"
+        scaler["spec"]["maxReplicas"] = 6
+        self.save(self.web, scaler)
+        text = self.helm("upgrade", "web", self.chart)
+        require("STATUS: deployed" in text, f"helm upgrade: {text}")
+
     def duplicate_keys(self):
         """Only a client-side patch accepts a variable twice, and it cannot add UDP on the number of a TCP port."""
         container = self.web["spec"]["template"]["spec"]["containers"][0]

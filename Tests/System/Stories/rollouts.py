@@ -795,6 +795,70 @@ class RolloutStory(Team):
         self.await_gpus(5)
         self.waits(lambda: self.set_image(self.agent, synced, 2))
 
+    def reverted_later(self, name, size, gpus=0, kind="Deployment"):
+        """A workload with an image that Argo CD will revert. Git has neither its replicas nor its strategy."""
+        item = self.workload(kind, name, size, gpus)
+        del item["spec"]["replicas"]
+        item["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 1
+        self.admin.named("argocd-controller").apply(item)
+        self.person.patch(item, {"spec": {"replicas": size}})
+        until(f"{name} is ready", lambda: self.status(item).get("readyReplicas") == size)
+        self.set_image(self.agent, item, 2)
+        self.await_new_pods(name, size, "model:2")
+        return item
+
+    def await_new_pods(self, name, size, mark):
+        def is_replaced():
+            pods = [pod for pod in self.observer.pods.all(self.name) if pod["metadata"]["labels"]["role"] == name]
+            return len(pods) == len(self.ready_pods(name)) == size and all(mark in str(pod["spec"]) for pod in pods)
+
+        until(f"the pods of {name} are replaced", is_replaced)
+
+    def synced_rollout(self):
+        """Later writes decide how many pods the reversal of an image stops and starts."""
+        store, search = self.reverted_later("store", 2, kind="StatefulSet"), self.reverted_later("search", 2)
+        chat = self.reverted_later("chat", 2, gpus=1)
+        words = "before a new one is ready when a sync tool reverts it"
+        self.refused(lambda: self.agent.patch(store, {"spec": {"replicas": 1}}), words)
+        self.refused(lambda: self.agent.patch(search, {"spec": {"strategy": RECREATE}}), words)
+        self.waits(lambda: self.agent.patch(chat, {"spec": {"replicas": 6}}))
+        for item, size in (store, 3), (search, 1), (chat, 3):
+            patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": size}}))
+
+    def synced_range(self):
+        """Each sync overrides a new autoscaler, so that frees no room."""
+        self.admin.named("argocd-controller").apply(self.workload("Deployment", "chat", 4))
+        other = self.server("search", 2)
+        self.await_gpus(7)
+        patiently(lambda: self.agent.create(self.scaler_of("chat", 2)))
+        self.await_gpus(5)
+        self.waits(lambda: self.agent.patch(other, {"spec": {"replicas": 4}}))
+
+    def synced_volumes(self):
+        """A sync deletes the volumes of the replicas that it takes back."""
+        item = self.workload("StatefulSet", "db", 1, 0)
+        claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        item["spec"]["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
+        item["spec"]["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": "Delete"}
+        self.admin.named("argocd-controller").apply(item)
+        words = "can delete the volume data-db-1 when a sync tool reverts it"
+        self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}), words)
+        self.note = "the increase has waited"
+
+    def synced_settings(self):
+        """A reloader restarts its workload again when the values in Git return."""
+        argo, item = self.admin.named("argocd-controller"), self.workload("Deployment", "chat", 2)
+        item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "settings"
+        settings = argo.apply(make("ConfigMap", "settings", self.name, data={"level": "1"}))
+        argo.apply(item)
+        other = self.server("search", 2)
+        self.await_gpus(5)
+        patiently(lambda: self.agent.patch(settings, {"data": {"level": "2"}}))
+        self.set_image(self.admin.named("Reloader"), item, "reloaded")
+        self.await_new_pods("chat", 2, "reloaded")
+        self.await_gpus(5)
+        self.waits(lambda: self.agent.patch(other, {"spec": {"replicas": 4}}))
+
     def queued_job(self, size, grace=60):
         self.world.kueue.add_default_queue(self.name)
         job = self.workload("Job", "train", size)

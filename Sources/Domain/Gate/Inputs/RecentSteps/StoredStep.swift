@@ -105,7 +105,7 @@ extension RecentOperation: StoredStep {
         highest = step.isScale ? step.highest : nil
         added = step.isScale ? step.addedReplicas : nil
         (restoredGPUs, restoredReplicas) = (step.restoredGPUs, step.restoredReplicas)
-        restoredStrategy = step.restoredStrategy
+        (restoredStrategy, restoresTemplate) = (step.restoredStrategy, step.restoresTemplate)
         count = step.count
     }
 
@@ -116,6 +116,7 @@ extension RecentOperation: StoredStep {
             namespace: namespace, countedKind: kind, name: field, lowest: lowest ?? 0, highest: highest ?? 0,
             count: count, addedReplicas: added.map { Int(Int32(clamping: $0)) },
             restoredGPUs: restoredGPUs.map { Int(Int32(clamping: $0)) },
-            restoredReplicas: restoredReplicas.map { min(max(0, $0), 1 << 20) }, restoredStrategy: restoredStrategy)
+            restoredReplicas: restoredReplicas.map { min(max(0, $0), 1 << 20) }, restoredStrategy: restoredStrategy,
+            restoresTemplate: restoresTemplate)
     }
 }

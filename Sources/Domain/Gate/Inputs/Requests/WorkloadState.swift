@@ -41,7 +41,7 @@ package struct WorkloadState: Sendable, Hashable {
 
     package var neighbors: Neighbors = Neighbors()
     /// Of the earlier changes of its request, and of other requests of the last moments.
-    var otherTransitions: [PodTransition] = []
+    package var otherTransitions: [PodTransition] = []
     /// For a recorded change, instead of its status and its neighbors.
     var knownEffects: KnownEffects?
     /// For a hook: the effects of deleting the earlier one with its name, which Helm does first.
@@ -80,6 +80,8 @@ package struct WorkloadState: Sendable, Hashable {
     struct SyncedSpec: Sendable, Hashable {
         let replicas: Int?
         let strategy: JSONObject?
+        /// Whether the next sync replaces the pods.
+        let restoresTemplate: Bool
     }
 
     /// The labels of an object before and after a change.

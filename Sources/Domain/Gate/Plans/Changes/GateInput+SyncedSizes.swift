@@ -5,29 +5,52 @@ import JSON
 /// that it adds.
 extension GateInput {
     /// The write takes the fields from the sync tool, so afterward only a record can tell what it will restore.
-    var syncedSizes: [History.Step] {
-        changes.compactMap { decoded -> History.Step? in
-            let (change, sizes) = (decoded.change, decoded.workload?.most)
-            let (old, new): (Int?, Int?) =
-                change.through == nil
-                ? (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
-                : (change.state.minReplicasBefore, change.state.minReplicasAfter)
-            let peak: Int = decoded.workload?.gpusDuringSync ?? 0
-            let changesStrategy: Bool = change.before?[change.strategyField] != change.after?[change.strategyField]
-            // For a workload's range, the written object is its autoscaler.
-            guard old != new || changesStrategy || peak > 0 || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
-                let taken = request.changes.first(where: { $0.name == change.stepName })?.takenSyncedPaths,
-                !taken.isEmpty
-            else { return nil }
-            var step: History.Step = History.Step(.operation(.scale), by: request, at: context.now)
-            (step.countedKind, step.name) = (change.kind, change.target)
-            step.restoredGPUs = max(sizes?.before.gpusOutside ?? 0, peak)
-            if taken.contains("/spec/replicas") || taken.contains("/spec/minReplicas") { step.restoredReplicas = old }
-            if taken.contains(where: { $0.hasPrefix("/spec/\(change.strategyField)") }) {
-                step.restoredStrategy = change.before?[change.strategyField]?.objectValue
+    var syncedSizes: [History.Step] { changes.compactMap(syncedSize) + request.changes.flatMap(syncedRestarts) }
+
+    private func syncedSize(of decoded: DecodedChange) -> History.Step? {
+        let (change, sizes) = (decoded.change, decoded.workload?.most)
+        let (old, new): (Int?, Int?) =
+            change.through == nil
+            ? (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
+            : (change.state.minReplicasBefore, change.state.minReplicasAfter)
+        let peak: Int = decoded.workload?.gpusDuringSync ?? 0
+        let changesStrategy: Bool = change.before?[change.strategyField] != change.after?[change.strategyField]
+        let changesTemplate: Bool = change.revisionQuery != nil && change.changesTemplate
+        // For a workload's range, the written object is its autoscaler.
+        guard
+            old != new || changesStrategy || changesTemplate || peak > 0
+                || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
+            let taken = request.changes.first(where: { $0.name == change.stepName })?.takenSyncedPaths,
+            !taken.isEmpty || change.autoscalesSyncedReplicas
+                || (peak > 0 && change.state.synced?.restoresTemplate == true)
+        else { return nil }
+        var step: History.Step = syncStep(for: change, gpus: max(sizes?.before.gpusOutside ?? 0, peak))
+        if taken.contains("/spec/replicas") || taken.contains("/spec/minReplicas") { step.restoredReplicas = old }
+        if change.takesSynced(change.strategyField) {
+            step.restoredStrategy = change.before?[change.strategyField]?.objectValue
+        }
+        if changesTemplate, change.takesSynced("template") { step.restoresTemplate = true }
+        return step
+    }
+
+    /// A reloader restarts its workloads again when the earlier values of a ConfigMap or a Secret return.
+    private func syncedRestarts(after change: TargetChange) -> [History.Step] {
+        guard change.kind.isReloadable, !change.takenSyncedPaths.isEmpty else { return [] }
+        return change.reloads.map { restart in
+            let workload: WorkloadChange? = workloads.reloaded.first {
+                $0.change.kind == restart.kind && $0.change.target == restart.target
             }
+            var step: History.Step = syncStep(
+                for: restart, gpus: workload.map { $0.most.after.gpusOutside + $0.surgeGPUs } ?? 0)
+            step.restoresTemplate = true
             return step
         }
+    }
+
+    private func syncStep(for change: TargetChange, gpus: Int) -> History.Step {
+        var step: History.Step = History.Step(.operation(.scale), by: request, at: context.now)
+        (step.countedKind, step.name, step.restoredGPUs) = (change.kind, change.target, gpus)
+        return step
     }
 }
 
@@ -35,12 +58,13 @@ extension WorkloadChange {
     /// The most GPUs while a sync tool restores the earlier template, with the replicas and the strategy of its manifest. Zero if that
     /// starts no pods beside the present ones.
     fileprivate var gpusDuringSync: Int {
-        guard change.changesTemplate else { return 0 }
-        let alone: Int = rollbackSurgeGPUs > 0 ? most.after.gpusOutside + rollbackSurgeGPUs : 0
+        guard change.changesTemplate || change.state.synced?.restoresTemplate == true else { return 0 }
+        let alone: Int =
+            change.changesTemplate && rollbackSurgeGPUs > 0 ? most.after.gpusOutside + rollbackSurgeGPUs : 0
         guard change.kind == .deployment, let synced = change.state.synced, most.after.pods > 0 else { return alone }
-        let replicas: Int = synced.replicas ?? most.before.pods
+        let replicas: Int = synced.replicas ?? (change.takesSynced("replicas") ? most.before.pods : most.after.pods)
         let strategy: RolloutStrategy = RolloutStrategy(
-            of: .deployment, change.withSyncedStrategy(change.before), replicas: replicas)
+            of: .deployment, change.withSyncedStrategy(change.after), replicas: replicas)
         let extra: Int = change.keepsOldPods ? most.after.pods : min(most.after.pods, strategy.surge + strategy.overlap)
         return max(alone, most.before.gpusOutside(ofPods: replicas) + most.after.gpusOutside(ofPods: extra))
     }
@@ -56,7 +80,9 @@ extension GateContext {
     func syncedSpecs(in namespace: String) -> [WorkloadID: WorkloadState.SyncedSpec] {
         let steps: [(WorkloadID, History.Step)] = recentSyncedSizes.filter { $0.step.namespace == namespace }
         return Dictionary(steps) { $0.merged(with: $1) }.mapValues {
-            WorkloadState.SyncedSpec(replicas: $0.restoredReplicas, strategy: $0.restoredStrategy)
+            WorkloadState.SyncedSpec(
+                replicas: $0.restoredReplicas, strategy: $0.restoredStrategy,
+                restoresTemplate: $0.restoresTemplate == true)
         }
     }
 }
@@ -77,12 +103,28 @@ extension TargetChange {
         }
     }
 
+    func takesSynced(_ field: String) -> Bool {
+        takenSyncedPaths.contains { $0 == "/spec/\(field)" || $0.hasPrefix("/spec/\(field)/") }
+    }
+
+    /// Whether it is the range of an autoscaler for replicas that a manifest sets too. Each sync then overrides the autoscaler.
+    fileprivate var autoscalesSyncedReplicas: Bool {
+        through != nil
+            && state.managers.managers(of: "/spec/replicas", in: ["spec": before ?? [:]]).contains {
+                $0.restores == .onSync
+            }
+    }
+
     var strategyField: String { kind == .deployment ? "strategy" : "updateStrategy" }
 
-    /// The spec with the strategy from before this change and the earlier ones that a sync tool will revert.
+    /// The spec with the strategy that a sync tool will restore after this change and the earlier ones.
     func withSyncedStrategy(_ spec: JSONValue?) -> JSONValue? {
         var spec: JSONValue? = spec
-        spec?[strategyField] = state.synced?.strategy.map(JSONValue.object) ?? before?[strategyField]
+        if let strategy = state.synced?.strategy.map(JSONValue.object)
+            ?? (takesSynced(strategyField) ? before?[strategyField] : nil)
+        {
+            spec?[strategyField] = strategy
+        }
         return spec
     }
 }

@@ -6,7 +6,7 @@ extension EffectSearch {
     /// Kubernetes deletes the claims of a StatefulSet's pods if its retention policy says so.
     ///
     /// - Parameter least: for a new StatefulSet, the minimum of its autoscaler.
-    mutating func searchClaims(from before: JSONValue?, downTo least: Int? = nil) {
+    mutating func searchClaims(from before: JSONValue?, downTo least: Int? = nil, when condition: String = "") {
         if change.kind == .claim, isDeletion { return add(.dataLost, "deletes the volume \(change.target)") }
         guard change.kind == .statefulSet, let before else { return }
         let policy: JSONValue? = (isDeletion ? before : change.after)?["persistentVolumeClaimRetentionPolicy"]
@@ -36,7 +36,7 @@ extension EffectSearch {
         guard !claims.isEmpty else { return }
         let isPossible: Bool = (isScaled && lost != certain) || least != nil || change.isOrphaning
         let verb: String = isPossible ? "can delete" : "deletes"
-        add(.dataLost, "\(verb) the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))")
+        add(.dataLost, "\(verb) the volume\(claims.count == 1 ? "" : "s") \(Self.list(claims))\(condition)")
     }
 
     /// A key that is gone breaks the next start of its pods. A new value does not, as far as Interlock can know.

@@ -23,21 +23,47 @@ extension EffectSearch {
         }
     }
 
-    /// A sync tool takes a new template back with the strategy in its manifest, whichever one the agent has set for its own rollout.
+    /// The rollout with which a sync tool takes back the template of this change or of an earlier one. It has the strategy and the replicas
+    /// of the manifest, and those that the agent has set where the manifest has none.
     mutating func lossInSync(of live: LivePods) -> PodLoss? {
-        guard change.through == nil, change.changesTemplate else { return nil }
-        // An earlier change of the strategy becomes known only after the neighbors were read.
-        if change.state.managers.isSynced { _ = answer(to: .budgets) }
-        var reversal: TargetChange = change
-        reversal.after = change.withSyncedStrategy(change.after)
-        guard reversal.after != change.after,
-            change.takenSyncedPaths.contains(where: { $0.hasPrefix("/spec/template") })
-        else { return nil }
-        let size: Int = min(change.after?["replicas"].podCount ?? live.replicas, change.state.synced?.replicas ?? .max)
-        let pods: LivePods = LivePods(ready: live.ready, of: reversal)
+        // The earlier changes become known only after the neighbors were read.
+        if change.state.managers.isSynced, change.through == nil, !isDeletion { _ = answer(to: .budgets) }
+        let isPending: Bool = change.state.synced?.restoresTemplate == true && !isDeletion
+        guard change.changesTemplate ? change.takesSynced("template") || isPending : isPending else { return nil }
+        func reversal(from spec: JSONValue?, least: Int?) -> (pods: LivePods, size: Int) {
+            var reversal: TargetChange = change
+            reversal.after = change.withSyncedStrategy(spec)?.merging(patch: Self.reload)
+            let written: Int? =
+                change.through == nil ? spec?["replicas"].podCount : least.map { min($0, live.replicas) }
+            return (
+                LivePods(ready: live.ready, of: reversal),
+                min(written ?? live.replicas, change.state.synced?.replicas ?? .max)
+            )
+        }
+        let (pods, size) = reversal(from: change.after, least: change.state.minReplicasAfter)
+        var baseline: PodTurnover = pods.turnover(withoutChangeAt: size)
+        if change.changesTemplate {
+            // With the same strategy, it loses no more than the rollout of the change itself.
+            if change.withSyncedStrategy(change.after) == change.after { return nil }
+        } else {
+            // The sync is due without this change too.
+            let earlier = reversal(from: change.before, least: change.state.minReplicasBefore)
+            baseline = earlier.pods.turnover(withChangeAt: earlier.size)
+        }
         return PodLoss(
             cause: .rollout, kind: change.kind, pods: pods.pods, turnover: pods.turnover(withChangeAt: size),
-            baseline: pods.turnover(withoutChangeAt: size), replicas: size, isCertain: false, isAfterSync: true)
+            baseline: baseline, replicas: size, isCertain: false, isAfterSync: true)
+    }
+
+    /// The replicas that a sync tool removes again take their volumes with them, like those of a lease.
+    mutating func searchClaimsInSync() {
+        guard change.kind == .statefulSet, change.through == nil, let old = change.before?["replicas"].podCount,
+            change.after?["replicas"].podCount ?? 0 > old,
+            change.takesSynced("replicas") || change.state.synced?.replicas != nil
+        else { return }
+        searchClaims(
+            from: change.after, downTo: max(old, change.state.synced?.replicas ?? 0),
+            when: " when a sync tool reverts it")
     }
 
     /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it does not need the others then.

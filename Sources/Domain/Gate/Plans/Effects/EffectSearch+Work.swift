@@ -198,7 +198,9 @@ extension EffectSearch {
             loss.isAfterSync = true
             possible.append(loss)
         }
-        if let loss = lossInSync(of: live), possible.allSatisfy({ loss.turnover.remaining < $0.turnover.remaining }) {
+        if let loss = lossInSync(of: live), possible.allSatisfy({ loss.turnover.remaining < $0.turnover.remaining }),
+            change.changesTemplate || loss.turnover.remaining < loss.baseline.remaining
+        {
             possible.append(loss)
         }
         // One loss is enough, unless the next one is an outage.

@@ -87,6 +87,7 @@ struct EffectSearch {
 
     private mutating func searchExisting() {
         searchClaims(from: change.before)
+        searchClaimsInSync()
         // Last, because the other searches wait until nothing is left to read.
         defer { searchDependents() }
         guard !change.isOrphaning || !kinds.mayRunPods(change.kind) || change.kind == .pod else { return }
@@ -292,10 +293,17 @@ extension PolicySet {
     }
 
     /// What must still be read before the effects of a change are known. Ask again with the answers until it is empty.
-    package func openQueries(about change: TargetChange) -> [Neighbors.Query] {
+    ///
+    /// - Parameter others: of earlier writes, beside which the change can depend on further objects.
+    package func openQueries(about change: TargetChange, beside others: [PodTransition] = []) -> [Neighbors.Query] {
         if let query = change.adoptionQuery, change.state.neighbors.answers[query] == nil { return [query] }
         let mayBeRun: Bool = change.kind == .job && change.before == nil
         if mayBeRun, change.state.neighbors.answers[.cronJobs] == nil { return [.cronJobs] }
-        return change.kind.isOwn ? [] : EffectSearch(DecodedChange(change), under: self).unasked
+        if change.kind.isOwn { return [] }
+        let queries: [Neighbors.Query] = EffectSearch(DecodedChange(change), under: self).unasked
+        guard queries.isEmpty, !others.isEmpty else { return queries }
+        var change: TargetChange = change
+        change.state.otherTransitions = (change.state.otherTransitions + others).withoutRepetition
+        return EffectSearch(DecodedChange(change), under: self).unasked
     }
 }

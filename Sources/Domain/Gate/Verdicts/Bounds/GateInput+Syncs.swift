@@ -18,7 +18,7 @@ extension GateInput {
 
     /// After the request. A rollout and its reversal follow each other, so they share their room.
     private func countedGPUs(of id: WorkloadID, in tree: OwnerTree) -> Int {
-        let changed: WorkloadChange? = workloads.changed.last {
+        let changed: WorkloadChange? = (workloads.changed + workloads.reloaded).last {
             tree.namespace == request.namespace && WorkloadID($0.change.kind, $0.change.target) == id
         }
         if let changed { return changed.most.after.gpusOutside + changed.surgeGPUs }

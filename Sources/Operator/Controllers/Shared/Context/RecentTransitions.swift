@@ -16,6 +16,10 @@ final class RecentTransitions: Sendable {
 
     private let entries: Mutex<[Entry]> = Mutex([])
 
+    func all(in namespace: String, at now: Timestamp) -> [PodTransition] {
+        entries.withLock { $0 }.filter { now - $0.at < Self.time && $0.namespace == namespace }.map(\.transition)
+    }
+
     /// A request with the transitions of the others, for a dry run.
     func preview(_ request: ChangeRequest, under policies: PolicySet, at now: Timestamp) -> ChangeRequest {
         let recent: [Entry] = entries.withLock { $0 }.filter {

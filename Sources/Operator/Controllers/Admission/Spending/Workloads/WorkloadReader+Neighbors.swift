@@ -20,9 +20,13 @@ extension WorkloadReader {
     }
 
     /// The change with the other objects that its effects depend on.
-    func withNeighbors(_ change: TargetChange, under policies: PolicySet) async throws -> TargetChange {
+    ///
+    /// - Parameter earlier: of the changes before it in its request.
+    func withNeighbors(_ change: TargetChange, after earlier: [PodTransition] = [], under policies: PolicySet)
+        async throws -> TargetChange
+    {
         var change = change
-        while case let queries = policies.openQueries(about: change), !queries.isEmpty {
+        while case let queries = policies.openQueries(about: change, beside: recent + earlier), !queries.isEmpty {
             let answers: [Neighbors.Answer] = try await queries.mapConcurrently { try await answer(to: $0) }
             change.state.neighbors.answers.merge(zip(queries, answers)) { $1 }
         }
@@ -32,8 +36,14 @@ extension WorkloadReader {
     /// The changes of one request, each also beside the PodDisruptionBudgets and workloads that the changes before it store.
     ///
     /// The stored budgets still count, because the write that loosens one can fail.
-    func withPlannedNeighbors(_ changes: [TargetChange], under policies: PolicySet) async throws -> [TargetChange] {
-        var changes: [TargetChange] = changes
+    func withPlannedNeighbors(of request: ChangeRequest, under policies: PolicySet) async throws -> [TargetChange] {
+        var changes: [TargetChange] = request.changes
+        let combined: [TargetChange] =
+            changes.count > 1 ? request.addingUpTransitions(under: policies).request.changes : []
+        for (index, change) in combined.enumerated() where !change.state.otherTransitions.isEmpty {
+            changes[index] = try await withNeighbors(
+                changes[index], after: change.state.otherTransitions, under: policies)
+        }
         // A plan lists the hooks last, although Helm can run them first.
         var planned: [JSONValue] = changes.filter(\.isHelmHook).compactMap(\.resultingDisruptionBudget)
         for (index, change) in changes.enumerated() where !change.isHelmHook {

@@ -24,12 +24,15 @@ package struct WorkloadReader: Sendable {
     /// A client only previews, so it does without the LimitRanges that its user may not list.
     private var isClient: Bool = false
     let kinds: WorkloadKinds
+    /// What the requests of the last moments do to pods.
+    private(set) var recent: [PodTransition] = []
     /// The kinds of autoscalers that it lists besides HorizontalPodAutoscalers.
     private let otherScalers: [TargetKind]
 
     init(_ context: ControllerContext, in namespace: String, remembering memory: Memory? = nil) {
         (client, self.namespace, self.memory) = (context.client, namespace, memory)
         minute = context.now().microseconds / 60_000_000
+        recent = context.recentTransitions.all(in: namespace, at: context.now())
         let policies = context.cluster.policySetNow
         kinds = policies.workloadKinds
         // Each kind costs two requests, so it is listed only where a policy uses it. An active ScaledObject has a

@@ -183,7 +183,7 @@ extension TaskReconciler {
         guard case .request(let planned, let admitted) = planning else { return planning }
         var request = try await context.withProviderFacts(withEarlierLeases(planned), after: task.status.plan)
         request.changes = try await self.targets(of: task).workloads
-            .withPlannedNeighbors(request.changes, under: context.cluster.policySetNow)
+            .withPlannedNeighbors(of: request, under: context.cluster.policySetNow)
         request.grantChoice = .anyGrant
         // A preview has only the permissions of its user.
         if marksTargets { request = try await admission.confirmingEnds(of: request) }

@@ -91,9 +91,9 @@ extension WriteJudge {
                 sentWith: record)
         }
         if let planner { try await noteRemovals(among: found, of: writes, by: planner, sentWith: record) }
-        let marked: [TargetChange] = zip(found, whole.parts).flatMap { withRemovals($0, of: $1, in: record) }
+        whole.request.changes = zip(found, whole.parts).flatMap { withRemovals($0, of: $1, in: record) }
         whole.request.changes = try await WorkloadReader(context, in: record.namespace)
-            .withPlannedNeighbors(marked, under: context.cluster.policySetNow)
+            .withPlannedNeighbors(of: whole.request, under: context.cluster.policySetNow)
         whole.request.isApprovedRollback =
             record.helmCommand == .rollback
             && writes.contains { [whole] in
