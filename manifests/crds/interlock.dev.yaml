@@ -14368,9 +14368,10 @@ spec:
                       description: 'For Scale: the rollout strategy that it will restore.'
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
-                    restoresTemplate:
-                      description: 'For Scale: whether its sync will replace the pods.'
-                      type: boolean
+                    restoredPodGPUs:
+                      description: 'For Scale: the GPUs of each pod, if its sync will replace the pods.'
+                      type: integer
+                      format: int64
                   required:
                   - operation
                   - namespace

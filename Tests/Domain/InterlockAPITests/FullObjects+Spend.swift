@@ -81,7 +81,7 @@ extension FullObjects {
              hourlyBefore: "60", minHourlyBefore: "20"}
           operations:
           - {operation: Scale, kind: Deployment.apps, requester: r, agent: a, namespace: ns, at: "2026-11-21T10:08:59Z", count: 2, field: f, lowest: 1, highest: 3, added: -1,
-             restoredGPUs: 4, restoredReplicas: 2, restoredStrategy: {type: Recreate}, restoresTemplate: true}
+             restoredGPUs: 4, restoredReplicas: 2, restoredStrategy: {type: Recreate}, restoredPodGPUs: 2}
           teams: {ns: search}
           leases:
           - {namespace: ns, kind: Deployment.apps, apiVersion: apps/v1, name: w, uid: u, agent: a, user: bot, task: t, endsWithTask: true,

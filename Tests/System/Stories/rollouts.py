@@ -2,6 +2,7 @@
 
 import functools
 import json
+import time
 from contextlib import contextmanager
 
 from api import Failure, make, require, run, until
@@ -818,12 +819,39 @@ class RolloutStory(Team):
         """Later writes decide how many pods the reversal of an image stops and starts."""
         store, search = self.reverted_later("store", 2, kind="StatefulSet"), self.reverted_later("search", 2)
         chat = self.reverted_later("chat", 2, gpus=1)
-        words = "before a new one is ready when a sync tool reverts it"
-        self.refused(lambda: self.agent.patch(store, {"spec": {"replicas": 1}}), words)
-        self.refused(lambda: self.agent.patch(search, {"spec": {"strategy": RECREATE}}), words)
+        words = "before a new one is ready when a sync tool restores its earlier pod template"
+        self.refused(lambda: self.agent.patch(store, {"spec": {"replicas": 1}}), f"its only ready pod {words}")
+        for spec in {"strategy": RECREATE}, {"strategy": RECREATE, "paused": True}:
+            self.refused(functools.partial(self.agent.patch, search, {"spec": spec}), words)
         self.waits(lambda: self.agent.patch(chat, {"spec": {"replicas": 6}}))
         for item, size in (store, 3), (search, 1), (chat, 3):
             patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": size}}))
+
+    def synced_neighbor(self):
+        """The reversal of an image takes a pod from the budget that its workload shares."""
+        self.reverted_later("store", 2, kind="StatefulSet")
+        written, other = time.time(), self.server("search", 3, gpus=0)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["store", "search"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 3, "selector": selector}))
+        until("the write of the image is no longer recent", lambda: time.time() > written + 31)
+        self.refused(lambda: self.agent.patch(other, {"spec": {"replicas": 1}}), "a lease or a sync removes")
+        patiently(lambda: self.agent.patch(other, {"spec": {"replicas": 2}}))
+        self.note = "the budget held"
+
+    def synced_pod_size(self):
+        """The sync gives each added replica the GPUs that Git has for a pod."""
+        item = self.workload("Deployment", "chat", 1, 3)
+        del item["spec"]["replicas"]
+        item["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] = 1
+        self.admin.named("argocd-controller").apply(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        smaller = image(2)
+        gpus = {"nvidia.com/gpu": "1"}
+        smaller["template"]["spec"]["containers"][0]["resources"] = {"limits": gpus}
+        self.write(lambda: self.agent.patch(item, {"spec": smaller}, media="strategic-merge-patch+json"))
+        self.await_new_pods("chat", 1, "model:2")
+        self.await_gpus(2)
+        self.waits(lambda: self.agent.patch(item, {"spec": {"replicas": 3}}))
 
     def synced_range(self):
         """Each sync overrides a new autoscaler, so that frees no room."""
@@ -843,7 +871,10 @@ class RolloutStory(Team):
         self.admin.named("argocd-controller").apply(item)
         words = "can delete the volume data-db-1 when a sync tool reverts it"
         self.refused(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}), words)
-        self.note = "the increase has waited"
+        scaler = self.scaler_of("db", 2, 2)
+        scaler["spec"]["scaleTargetRef"]["kind"] = "StatefulSet"
+        self.refused(lambda: self.agent.create(scaler), words)
+        self.note = "the increases have waited"
 
     def synced_settings(self):
         """A reloader restarts its workload again when the values in Git return."""
@@ -932,6 +963,25 @@ class RolloutStory(Team):
         until("the spare workload has ended", lambda: not self.ready_pods("spare"), 180)
         require(not any(life.deleted for life in self.observer.of(self.name, "needed")), "the budget was broken")
         require("it runs until its lease ends" in str(self.events()), "no event says why it still runs")
+        self.note = "the budget held"
+
+    def leased_pair(self):
+        """Two leased workloads under one budget cannot each end early by counting on the other."""
+        first, second = (self.leased_by_task(name, is_needed=False) for name in ("first", "second"))
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["first", "second"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 2, "selector": selector}))
+        shorter = {"metadata": {"annotations": {"interlock.dev/lease": "1m"}}}
+        self.refused(lambda: self.agent.patch(make("Deployment", "first", self.name), shorter), "when its lease ends")
+        for task in first, second:
+            patiently(functools.partial(self.agent.delete, task))
+
+        def is_kept():
+            ledger = json.loads(run("kubectl", "get", "spendledgers", "-A", "-o", "json"))["items"]
+            leases = [lease for item in ledger for lease in item.get("status", {}).get("leases", [])]
+            return [lease.get("endsWithTask") for lease in leases if lease["namespace"] == self.name] == [None, None]
+
+        until("both keep their own end", is_kept, every=2)
+        require(len(self.ready_pods("first") | self.ready_pods("second")) == 4, "a workload has ended early")
         self.note = "the budget held"
 
     def piled_suspensions(self):

@@ -19,7 +19,7 @@ package struct RecentOperation: SchemaObject {
     package var restoredGPUs: Int?
     package var restoredReplicas: Int?
     package var restoredStrategy: JSONObject?
-    package var restoresTemplate: Bool?
+    package var restoredPodGPUs: Int?
 
     package init() {}
 
@@ -41,6 +41,7 @@ package struct RecentOperation: SchemaObject {
         ),
         .optional("restoredReplicas", \.restoredReplicas, "For Scale: the replicas that a sync tool will restore."),
         .optional("restoredStrategy", \.restoredStrategy, "For Scale: the rollout strategy that it will restore."),
-        .optional("restoresTemplate", \.restoresTemplate, "For Scale: whether its sync will replace the pods."),
+        .optional(
+            "restoredPodGPUs", \.restoredPodGPUs, "For Scale: the GPUs of each pod, if its sync will replace the pods."),
     ]
 }

@@ -44,8 +44,8 @@ extension History {
         var restoredGPUs: Int?
         var restoredReplicas: Int?
         var restoredStrategy: JSONObject?
-        /// Whether that replaces the pods.
-        var restoresTemplate: Bool?
+        /// Nil unless that replaces the pods.
+        var restoredPodGPUs: Int?
 
         // For the admitted size of a pool, as in `ScaleRecord`.
         var sizeAfter: Int?
@@ -117,7 +117,7 @@ extension History.Step {
         both.restoredReplicas = later.restoredReplicas ?? restoredReplicas
         // A later write can take another field of a strategy that the first one has changed.
         both.restoredStrategy = restoredStrategy ?? later.restoredStrategy
-        both.restoresTemplate = restoresTemplate ?? later.restoresTemplate
+        both.restoredPodGPUs = [restoredPodGPUs, later.restoredPodGPUs].compactMap(\.self).max()
         both.sizeAfter = later.sizeAfter
         both.leasedSince = later.leasedSince
         return both

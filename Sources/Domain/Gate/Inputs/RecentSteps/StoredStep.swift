@@ -105,7 +105,7 @@ extension RecentOperation: StoredStep {
         highest = step.isScale ? step.highest : nil
         added = step.isScale ? step.addedReplicas : nil
         (restoredGPUs, restoredReplicas) = (step.restoredGPUs, step.restoredReplicas)
-        (restoredStrategy, restoresTemplate) = (step.restoredStrategy, step.restoresTemplate)
+        (restoredStrategy, restoredPodGPUs) = (step.restoredStrategy, step.restoredPodGPUs)
         count = step.count
     }
 
@@ -117,6 +117,6 @@ extension RecentOperation: StoredStep {
             count: count, addedReplicas: added.map { Int(Int32(clamping: $0)) },
             restoredGPUs: restoredGPUs.map { Int(Int32(clamping: $0)) },
             restoredReplicas: restoredReplicas.map { min(max(0, $0), 1 << 20) }, restoredStrategy: restoredStrategy,
-            restoresTemplate: restoresTemplate)
+            restoredPodGPUs: restoredPodGPUs.map { min(max(0, $0), 1 << 20) })
     }
 }

@@ -61,12 +61,15 @@ package struct WorkloadState: Sendable, Hashable {
     package var plannedLease: DurationString?
     /// For the change of a task: whether a running lease will stop the whole target, so that the task's own could shorten it.
     package var endsWithLease: Bool = false
-    /// The gate sets these four.
+    /// The gate sets these five.
     var lease: PlannedLease?
     var leaseProblem: String?
-    /// See `GateContext.lastingReplicas(in:synced:)`.
+    /// See `GateContext.withLaterEnds(_:in:)`.
     var lastingReplicas: [WorkloadID: Int] = [:]
-    var synced: SyncedSpec?
+    /// For all workloads of its namespace.
+    var syncedSpecs: [WorkloadID: SyncedSpec] = [:]
+    /// For the workload of an autoscaler: whether a sync tool will take back the new minimum of that.
+    var hasSyncedMinimum: Bool = false
     /// Whether the target was created under the request's grant, or is about to be.
     package var isGranted: Bool = false
     /// Under that grant: the UIDs of its objects.
@@ -80,8 +83,10 @@ package struct WorkloadState: Sendable, Hashable {
     struct SyncedSpec: Sendable, Hashable {
         let replicas: Int?
         let strategy: JSONObject?
-        /// Whether the next sync replaces the pods.
-        let restoresTemplate: Bool
+        /// Of each pod outside of pools; nil unless the next sync replaces the pods.
+        let podGPUs: Int?
+
+        var restoresTemplate: Bool { podGPUs != nil }
     }
 
     /// The labels of an object before and after a change.

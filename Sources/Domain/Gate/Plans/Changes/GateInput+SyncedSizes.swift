@@ -22,14 +22,16 @@ extension GateInput {
                 || sizes?.after.gpusOutside != sizes?.before.gpusOutside,
             let taken = request.changes.first(where: { $0.name == change.stepName })?.takenSyncedPaths,
             !taken.isEmpty || change.autoscalesSyncedReplicas
-                || (peak > 0 && change.state.synced?.restoresTemplate == true)
+                || (peak > 0 && change.synced?.restoresTemplate == true)
         else { return nil }
         var step: History.Step = syncStep(for: change, gpus: max(sizes?.before.gpusOutside ?? 0, peak))
         if taken.contains("/spec/replicas") || taken.contains("/spec/minReplicas") { step.restoredReplicas = old }
         if change.takesSynced(change.strategyField) {
             step.restoredStrategy = change.before?[change.strategyField]?.objectValue
         }
-        if changesTemplate, change.takesSynced("template") { step.restoresTemplate = true }
+        if changesTemplate, change.takesSynced("template") {
+            step.restoredPodGPUs = sizes?.before.gpusOutside(ofPods: 1) ?? 0
+        }
         return step
     }
 
@@ -42,7 +44,7 @@ extension GateInput {
             }
             var step: History.Step = syncStep(
                 for: restart, gpus: workload.map { $0.most.after.gpusOutside + $0.surgeGPUs } ?? 0)
-            step.restoresTemplate = true
+            step.restoredPodGPUs = workload?.most.after.gpusOutside(ofPods: 1) ?? 0
             return step
         }
     }
@@ -58,15 +60,20 @@ extension WorkloadChange {
     /// The most GPUs while a sync tool restores the earlier template, with the replicas and the strategy of its manifest. Zero if that
     /// starts no pods beside the present ones.
     fileprivate var gpusDuringSync: Int {
-        guard change.changesTemplate || change.state.synced?.restoresTemplate == true else { return 0 }
+        guard change.changesTemplate || change.synced?.restoresTemplate == true else { return 0 }
         let alone: Int =
             change.changesTemplate && rollbackSurgeGPUs > 0 ? most.after.gpusOutside + rollbackSurgeGPUs : 0
-        guard change.kind == .deployment, let synced = change.state.synced, most.after.pods > 0 else { return alone }
-        let replicas: Int = synced.replicas ?? (change.takesSynced("replicas") ? most.before.pods : most.after.pods)
+        let replicas: Int =
+            change.synced?.replicas ?? (change.takesSynced("replicas") ? most.before.pods : most.after.pods)
+        guard change.synced != nil || replicas > most.before.pods, most.after.pods > 0 else { return alone }
+        let restored: Int = max(
+            most.before.gpusOutside(ofPods: replicas), (change.synced?.podGPUs ?? 0) * min(replicas, 1 << 20))
+        // Other kinds stop a pod before they start its replacement.
+        guard change.kind == .deployment else { return max(alone, restored) }
         let strategy: RolloutStrategy = RolloutStrategy(
             of: .deployment, change.withSyncedStrategy(change.after), replicas: replicas)
         let extra: Int = change.keepsOldPods ? most.after.pods : min(most.after.pods, strategy.surge + strategy.overlap)
-        return max(alone, most.before.gpusOutside(ofPods: replicas) + most.after.gpusOutside(ofPods: extra))
+        return max(alone, restored + most.after.gpusOutside(ofPods: extra))
     }
 }
 
@@ -82,7 +89,7 @@ extension GateContext {
         return Dictionary(steps) { $0.merged(with: $1) }.mapValues {
             WorkloadState.SyncedSpec(
                 replicas: $0.restoredReplicas, strategy: $0.restoredStrategy,
-                restoresTemplate: $0.restoresTemplate == true)
+                podGPUs: $0.restoredPodGPUs)
         }
     }
 }
@@ -103,28 +110,34 @@ extension TargetChange {
         }
     }
 
+    var synced: WorkloadState.SyncedSpec? { state.syncedSpecs[WorkloadID(kind, target)] }
+
     func takesSynced(_ field: String) -> Bool {
         takenSyncedPaths.contains { $0 == "/spec/\(field)" || $0.hasPrefix("/spec/\(field)/") }
     }
 
     /// Whether it is the range of an autoscaler for replicas that a manifest sets too. Each sync then overrides the autoscaler.
-    fileprivate var autoscalesSyncedReplicas: Bool {
+    var autoscalesSyncedReplicas: Bool {
         through != nil
             && state.managers.managers(of: "/spec/replicas", in: ["spec": before ?? [:]]).contains {
                 $0.restores == .onSync
             }
     }
 
-    var strategyField: String { kind == .deployment ? "strategy" : "updateStrategy" }
+    var strategyField: String { kind.strategyField }
 
     /// The spec with the strategy that a sync tool will restore after this change and the earlier ones.
     func withSyncedStrategy(_ spec: JSONValue?) -> JSONValue? {
         var spec: JSONValue? = spec
-        if let strategy = state.synced?.strategy.map(JSONValue.object)
+        if let strategy = synced?.strategy.map(JSONValue.object)
             ?? (takesSynced(strategyField) ? before?[strategyField] : nil)
         {
             spec?[strategyField] = strategy
         }
         return spec
     }
+}
+
+extension TargetKind {
+    var strategyField: String { self == .deployment ? "strategy" : "updateStrategy" }
 }

@@ -17,7 +17,7 @@ extension EffectSearch {
             return start..<start + min(max(0, replicas ?? number(spec?["replicas"]) ?? 1), 10_000)
         }
         // An autoscaler can shrink its target as far as its minimum.
-        let isScaled: Bool = change.through != nil
+        let isScaled: Bool = change.through != nil && least == nil
         if isScaled, change.state.minReplicasAfter == nil { return }
         let old = ordinals(before, replicas: isScaled ? change.state.minReplicasBefore : nil)
         let new =

@@ -28,17 +28,17 @@ extension EffectSearch {
     mutating func lossInSync(of live: LivePods) -> PodLoss? {
         // The earlier changes become known only after the neighbors were read.
         if change.state.managers.isSynced, change.through == nil, !isDeletion { _ = answer(to: .budgets) }
-        let isPending: Bool = change.state.synced?.restoresTemplate == true && !isDeletion
+        let isPending: Bool = change.synced?.restoresTemplate == true && !isDeletion
         guard change.changesTemplate ? change.takesSynced("template") || isPending : isPending else { return nil }
         func reversal(from spec: JSONValue?, least: Int?) -> (pods: LivePods, size: Int) {
             var reversal: TargetChange = change
             reversal.after = change.withSyncedStrategy(spec)?.merging(patch: Self.reload)
+            // The manifest can resume the rollout too.
+            reversal.after?["paused"] = nil
             let written: Int? =
                 change.through == nil ? spec?["replicas"].podCount : least.map { min($0, live.replicas) }
-            return (
-                LivePods(ready: live.ready, of: reversal),
-                min(written ?? live.replicas, change.state.synced?.replicas ?? .max)
-            )
+            let size: Int = min(written ?? live.replicas, change.synced?.replicas ?? .max)
+            return (LivePods(ready: change.changesTemplate ? live.ready : min(live.ready, size), of: reversal), size)
         }
         let (pods, size) = reversal(from: change.after, least: change.state.minReplicasAfter)
         var baseline: PodTurnover = pods.turnover(withoutChangeAt: size)
@@ -50,20 +50,33 @@ extension EffectSearch {
             let earlier = reversal(from: change.before, least: change.state.minReplicasBefore)
             baseline = earlier.pods.turnover(withChangeAt: earlier.size)
         }
-        return PodLoss(
+        var loss: PodLoss = PodLoss(
             cause: .rollout, kind: change.kind, pods: pods.pods, turnover: pods.turnover(withChangeAt: size),
             baseline: baseline, replicas: size, isCertain: false, isAfterSync: true)
+        loss.revertsEarlierWrite = !change.changesTemplate
+        return loss
     }
 
     /// The replicas that a sync tool removes again take their volumes with them, like those of a lease.
     mutating func searchClaimsInSync() {
-        guard change.kind == .statefulSet, change.through == nil, let old = change.before?["replicas"].podCount,
-            change.after?["replicas"].podCount ?? 0 > old,
-            change.takesSynced("replicas") || change.state.synced?.replicas != nil
+        let isScaled: Bool = change.through != nil
+        let (old, new): (Int?, Int?) =
+            isScaled
+            ? (change.state.replicas, change.state.minReplicasAfter)
+            : (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
+        guard change.kind == .statefulSet, let old, let new, new > old,
+            change.state.hasSyncedMinimum || change.takesSynced("replicas") || change.synced?.replicas != nil
         else { return }
         searchClaims(
-            from: change.after, downTo: max(old, change.state.synced?.replicas ?? 0),
+            from: change.after?.merging(patch: ["replicas": new.json]), downTo: max(old, change.synced?.replicas ?? 0),
             when: " when a sync tool reverts it")
+    }
+
+    /// Nil unless a sync tool is about to replace the pods of this one's workload.
+    func syncedRollout(of pod: PodView) -> WorkloadState.SyncedSpec? {
+        change.state.syncedSpecs.first {
+            $0.value.restoresTemplate && ($0.key.kind.name, $0.key.name) == pod.workload ?? ("", "")
+        }?.value
     }
 
     /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it does not need the others then.
@@ -94,16 +107,25 @@ extension FoundEffect {
     }
 }
 
-extension PolicySet {
+extension Snapshot {
     /// What others lose if a leased workload stops now; nil if nothing.
     ///
     /// - Parameter deletion: of that workload, with its neighbors.
-    package func lossOfEarlyEnd(like deletion: TargetChange) -> String? {
-        EffectSearch(DecodedChange(deletion), under: self).found.first(where: \.objectsToEarlyEnd)?.effect.text
+    package func lossOfEarlyEnd(like deletion: TargetChange, in namespace: String) -> String? {
+        context.withLaterEnds([deletion], in: namespace).flatMap {
+            EffectSearch(DecodedChange($0.endingEarly), under: context.policies).found
+        }.first(where: \.objectsToEarlyEnd)?.effect.text
     }
 }
 
 extension TargetChange {
+    /// Other leases can end early at the same time, so the target cannot count on their pods, although it has a lease too.
+    var endingEarly: TargetChange {
+        var change: TargetChange = self
+        change.state.lastingReplicas[WorkloadID(kind, target)] = nil
+        return change
+    }
+
     /// Nil unless a sync tool is about to restore them.
     func syncedReplicas(of kind: TargetKind, _ name: String) -> Int? {
         state.lastingReplicas[WorkloadID(kind, name)].flatMap { $0 > 0 ? $0 : nil }
@@ -111,13 +133,23 @@ extension TargetChange {
 }
 
 extension GateContext {
-    /// What the end of a lease or a sync tool will leave of a workload, whatever depends on its pods by then.
-    func lastingReplicas(in namespace: String, synced: [WorkloadID: WorkloadState.SyncedSpec]) -> [WorkloadID: Int] {
+    /// The changes with what the ends of leases and the next syncs will leave of each workload, whatever depends on its pods by then.
+    func withLaterEnds(_ changes: [TargetChange], in namespace: String) -> [TargetChange] {
+        let synced: [WorkloadID: WorkloadState.SyncedSpec] = syncedSpecs(in: namespace)
         var replicas: [WorkloadID: Int] = synced.compactMapValues(\.replicas)
         for lease in commitments.leases
         where lease.namespace == namespace && lease.endedAt == nil && lease.isForeign != true
             && lease.ending.isCreated == true
         { replicas[lease.id] = 0 }
-        return replicas
+        return changes.map { change in
+            var result: TargetChange = change
+            (result.state.lastingReplicas, result.state.syncedSpecs) = (replicas, synced)
+            if change.through != nil {
+                result.state.hasSyncedMinimum =
+                    change.autoscalesSyncedReplicas
+                    || changes.contains { $0.name == change.stepName && $0.takesSynced("minReplicas") }
+            }
+            return result
+        }
     }
 }

@@ -24,12 +24,14 @@ struct PodLoss {
     var isCertain: Bool = true
     /// Whether it takes the replicas or the strategy that a sync tool restores.
     var isAfterSync: Bool = false
+    var revertsEarlierWrite: Bool = false
 
     var ready: Int { pods.count(where: \.isReady) }
     var stopsAll: Bool { turnover.remaining == 0 && baseline.remaining > 0 }
     fileprivate var isExact: Bool { isCertain && !turnover.isBound }
     fileprivate var condition: String {
-        isCertain ? "" : isAfterSync ? " when a sync tool reverts it" : " at the minimum of its autoscaler"
+        if revertsEarlierWrite { return " when a sync tool restores its earlier pod template" }
+        return isCertain ? "" : isAfterSync ? " when a sync tool reverts it" : " at the minimum of its autoscaler"
     }
 }
 
@@ -113,7 +115,7 @@ extension EffectSearch {
         }
         let own: Int = loss.cause == .deletion ? 1 : loss.pods.count { $0.isReady && selector.selects($0.labels) }
         let future: (stops: Int, surplus: Int) = course(
-            ofNeighborsAmong: others, beside: selected.first(where: isOfTarget))
+            ofNeighborsAmong: others, beside: selected.first(where: isOfTarget), withSyncs: isLater)
         let left: Int = others.count(where: \.isReady) + own - lost - future.stops
         // The status does not show a scale-down immediately.
         let isOutdated: Bool =
@@ -150,7 +152,9 @@ extension EffectSearch {
             ?? expected - (budget[path: "spec", "maxUnavailable"]?.pods(of: expected, roundingUp: true) ?? expected)
         guard unasked.isEmpty else { return }
         guard left < needed else {
-            return later.count < selected.count ? judge(loss, against: budget, newLabels: newLabels, isLater: true) : ()
+            let awaitsSync: Bool = !isLater && others.contains { syncedRollout(of: $0) != nil }
+            return later.count < selected.count || awaitsSync
+                ? judge(loss, against: budget, newLabels: newLabels, isLater: true) : ()
         }
         let qualifier: String = isLater ? ", without those that a lease or a sync removes," : ""
         let leaves: String = loss.isExact && loss.cause != .rollout && planned == 0 ? "leaves" : "can leave"
@@ -164,8 +168,11 @@ extension EffectSearch {
     /// The other workloads of a budget can be in a rollout or a scale-down, which goes on whatever the budget says.
     ///
     /// - Parameter own: a pod of the workload that the change is about.
+    /// - Parameter withSyncs: whether the rollouts count that sync tools have yet to start.
     /// - Returns: how many ready pods they have yet to lose, and how many pods they have beyond their replicas.
-    private mutating func course(ofNeighborsAmong pods: [PodView], beside own: PodView?) -> (stops: Int, surplus: Int) {
+    private mutating func course(ofNeighborsAmong pods: [PodView], beside own: PodView?, withSyncs: Bool) -> (
+        stops: Int, surplus: Int
+    ) {
         var (stops, surplus) = (0, 0)
         for kind in [TargetKind.deployment, .statefulSet, .daemonSet] {
             let others: [PodView] = pods.filter {
@@ -179,9 +186,13 @@ extension EffectSearch {
                     ?? group.count
                 let newest: PodView? = group.max { $0.createdAt?.second ?? 0 < $1.createdAt?.second ?? 0 }
                 let current: String = workload[path: "status", "updateRevision"]?.stringValue ?? newest?.revision ?? ""
+                var spec: JSONValue? = workload["spec"]
+                let synced: WorkloadState.SyncedSpec? = withSyncs ? group.first.flatMap(syncedRollout) : nil
+                if let strategy = synced?.strategy { spec?[kind.strategyField] = .object(strategy) }
                 let turnover = PodTurnover(
-                    of: group.map(PodTurnover.Pod.init), to: workload["spec"], of: kind, replicas: replicas,
-                    current: [current])
+                    of: group.map(PodTurnover.Pod.init), to: spec, of: kind,
+                    replicas: min(replicas, synced?.replicas ?? .max),
+                    current: synced == nil ? [current] : [])
                 stops += group.count(where: \.isReady) - turnover.remaining
                 surplus += max(0, group.count - replicas)
             }

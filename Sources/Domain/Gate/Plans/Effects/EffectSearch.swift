@@ -58,7 +58,7 @@ struct EffectSearch {
         if let defaultedPods { _ = answer(to: defaultedPods) }
         // Concurrent writes and syncs become known after the neighbors were read, so nothing answers a query that only they cause.
         let meetsWrite: Bool =
-            !change.state.otherTransitions.isEmpty || change.state.synced != nil
+            !change.state.otherTransitions.isEmpty || change.synced != nil
         if !unasked.isEmpty, meetsWrite, !change.state.neighbors.answers.isEmpty, found.isEmpty {
             add(.unknown, "has unknown effects together with another write that stops pods")
         }
@@ -148,7 +148,7 @@ struct EffectSearch {
 
     /// What the deletion of the target would do to its pods instead. Only the queries of that search are kept.
     mutating func effectsOfDeletion() -> [FoundEffect] {
-        var (deletion, copy): (TargetChange, EffectSearch) = (change, self)
+        var (deletion, copy): (TargetChange, EffectSearch) = (change.endingEarly, self)
         (deletion.operation, deletion.after, deletion.direct) = (.delete, nil, nil)
         (copy.decoded, copy.found, copy.emptiedServices) = (DecodedChange(deletion), [], [])
         copy.searchByKind()

@@ -182,12 +182,7 @@ extension ChangeRequest {
         for (index, change) in request.changes.enumerated() where change.through != nil && change.state.lease == nil {
             request.changes[index].state.lease = PlannedLease(stopping: change, in: namespace, context)
         }
-        let synced: [WorkloadID: WorkloadState.SyncedSpec] = context.syncedSpecs(in: namespace)
-        let lasting: [WorkloadID: Int] = context.lastingReplicas(in: namespace, synced: synced)
-        for (index, change) in changes.enumerated() where change.revisionQuery != nil || !lasting.isEmpty {
-            request.changes[index].state.lastingReplicas = lasting
-            request.changes[index].state.synced = synced[WorkloadID(change.kind, change.target)]
-        }
+        request.changes = context.withLaterEnds(request.changes, in: namespace)
         return request
     }
 

@@ -37,8 +37,8 @@ extension WorkloadLeaseReconciler {
         var deletion: TargetChange = TargetChange(unchanged: live)
         (deletion.operation, deletion.after) = (.delete, nil)
         deletion.targetUID = live[path: "metadata", "uid"]?.stringValue
-        let policies: PolicySet = context.cluster.policySetNow
-        return policies.lossOfEarlyEnd(
-            like: try await WorkloadReader(context, in: lease.namespace).withNeighbors(deletion, under: policies))
+        deletion = try await WorkloadReader(context, in: lease.namespace)
+            .withNeighbors(deletion, under: context.cluster.policySetNow)
+        return try context.cluster.snapshot(at: context.now()).lossOfEarlyEnd(like: deletion, in: lease.namespace)
     }
 }
