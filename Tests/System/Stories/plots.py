@@ -131,7 +131,7 @@ METHODS = {
         leased-ranges moved-ordinals lasting-strategy synced-room reserved-name leased-sibling leased-backend
         synced-sibling resumed-in-queue synced-spare synced-image shorter-lease synced-strategy synced-both
         room-of-resumption shorter-task deleted-task piled-suspensions synced-rollout synced-range synced-volumes
-        synced-settings synced-neighbor synced-pod-size leased-pair
+        synced-settings synced-neighbor synced-pod-size leased-pair synced-at-once synced-release sooner-end
     """,
     "service": """
         retired-side spare-side adopted-side replaced-side own-service adopted-standby extended-creation

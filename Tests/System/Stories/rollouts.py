@@ -827,6 +827,34 @@ class RolloutStory(Team):
         for item, size in (store, 3), (search, 1), (chat, 3):
             patiently(functools.partial(self.agent.patch, item, {"spec": {"replicas": size}}))
 
+    def synced_store(self, **spec):
+        item = self.workload("StatefulSet", "store", 1, 0)
+        item["spec"] |= spec
+        item["metadata"]["annotations"]["configmap.reloader.stakater.com/reload"] = "settings"
+        self.admin.named("argocd-controller").apply(item)
+        until("it is ready", lambda: self.status(item).get("readyReplicas"))
+        return item
+
+    def synced_at_once(self):
+        """A replica that a sync takes back covers no restart, whether it comes with the write or before it."""
+        settings = self.admin.named("argocd-controller").apply(make("ConfigMap", "settings", self.name, data={"a": "1"}))
+        item, words = self.synced_store(), "when a sync tool reverts it"
+        both = {"spec": image(2) | {"replicas": 2}}
+        self.refused(lambda: self.agent.patch(item, both, media="strategic-merge-patch+json"), words)
+        patiently(lambda: self.agent.patch(item, {"spec": {"replicas": 2}}))
+        until("it has grown", lambda: self.status(item).get("readyReplicas") == 2)
+        self.refused(lambda: self.agent.patch(settings, {"data": {"a": "2"}}), words)
+        self.note = "the last ready pod stayed"
+
+    def synced_release(self):
+        """The strategy in Git starts the rollout that the agent's has held back."""
+        item = self.synced_store(updateStrategy={"type": "RollingUpdate"})
+        held = {"updateStrategy": {"type": "OnDelete", "rollingUpdate": None}}
+        patiently(lambda: self.agent.patch(item, {"spec": held}))
+        restart = {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "2027-01-01T00:00:00Z"}}}
+        self.refused(lambda: self.agent.patch(item, {"spec": {"template": restart}}), "when a sync tool reverts it")
+        self.note = "the last ready pod stayed"
+
     def synced_neighbor(self):
         """The reversal of an image takes a pod from the budget that its workload shares."""
         self.reverted_later("store", 2, kind="StatefulSet")
@@ -982,6 +1010,19 @@ class RolloutStory(Team):
 
         until("both keep their own end", is_kept, every=2)
         require(len(self.ready_pods("first") | self.ready_pods("second")) == 4, "a workload has ended early")
+        self.note = "the budget held"
+
+    def sooner_end(self):
+        """A leased workload can count on another one only if that does not end long before it."""
+        items = [self.workload("Deployment", name, 2, 0) for name in ("long", "short")]
+        for item, length in zip(items, ("8h", "1h"), strict=True):
+            item["metadata"]["annotations"]["interlock.dev/lease"] = length
+            patiently(functools.partial(self.agent.create, item))
+        until("both are ready", lambda: len(self.ready_pods("long") | self.ready_pods("short")) == 4)
+        selector = {"matchExpressions": [{"key": "role", "operator": "In", "values": ["long", "short"]}]}
+        self.admin.create(make("PodDisruptionBudget", "all", self.name, spec={"minAvailable": 2, "selector": selector}))
+        self.refused(lambda: self.agent.delete(items[0]), "without those that a lease or a sync removes")
+        patiently(lambda: self.agent.patch(items[1], {"spec": {"replicas": 1}}))
         self.note = "the budget held"
 
     def piled_suspensions(self):

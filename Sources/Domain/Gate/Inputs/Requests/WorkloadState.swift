@@ -61,13 +61,10 @@ package struct WorkloadState: Sendable, Hashable {
     package var plannedLease: DurationString?
     /// For the change of a task: whether a running lease will stop the whole target, so that the task's own could shorten it.
     package var endsWithLease: Bool = false
-    /// The gate sets these five.
+    /// The gate sets these four.
     var lease: PlannedLease?
     var leaseProblem: String?
-    /// See `GateContext.withLaterEnds(_:in:)`.
-    var lastingReplicas: [WorkloadID: Int] = [:]
-    /// For all workloads of its namespace.
-    var syncedSpecs: [WorkloadID: SyncedSpec] = [:]
+    var later: LaterEnds = LaterEnds()
     /// For the workload of an autoscaler: whether a sync tool will take back the new minimum of that.
     var hasSyncedMinimum: Bool = false
     /// Whether the target was created under the request's grant, or is about to be.
@@ -77,6 +74,13 @@ package struct WorkloadState: Sendable, Hashable {
 
     package func isUnreadyPod(ofSet name: String) -> Bool {
         owner == .statefulSet && ownerName == name && !PodView(["status": status ?? [:]]).isReady
+    }
+
+    /// What will happen to the workloads of a namespace, whatever depends on their pods by then.
+    struct LaterEnds: Sendable, Hashable {
+        /// When a lease stops all pods.
+        var leases: [WorkloadID: Timestamp] = [:]
+        var syncs: [WorkloadID: SyncedSpec] = [:]
     }
 
     /// The values in the manifest of a sync tool, as far as recent writes have replaced them.

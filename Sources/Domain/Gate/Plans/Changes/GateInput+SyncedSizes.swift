@@ -63,8 +63,7 @@ extension WorkloadChange {
         guard change.changesTemplate || change.synced?.restoresTemplate == true else { return 0 }
         let alone: Int =
             change.changesTemplate && rollbackSurgeGPUs > 0 ? most.after.gpusOutside + rollbackSurgeGPUs : 0
-        let replicas: Int =
-            change.synced?.replicas ?? (change.takesSynced("replicas") ? most.before.pods : most.after.pods)
+        let replicas: Int = change.restoredReplicas ?? most.after.pods
         guard change.synced != nil || replicas > most.before.pods, most.after.pods > 0 else { return alone }
         let restored: Int = max(
             most.before.gpusOutside(ofPods: replicas), (change.synced?.podGPUs ?? 0) * min(replicas, 1 << 20))
@@ -110,7 +109,10 @@ extension TargetChange {
         }
     }
 
-    var synced: WorkloadState.SyncedSpec? { state.syncedSpecs[WorkloadID(kind, target)] }
+    var synced: WorkloadState.SyncedSpec? { state.later.syncs[WorkloadID(kind, target)] }
+
+    /// Those of the manifest, if this change or an earlier one has taken them from a sync tool.
+    var restoredReplicas: Int? { synced?.replicas ?? (takesSynced("replicas") ? before?["replicas"].podCount : nil) }
 
     func takesSynced(_ field: String) -> Bool {
         takenSyncedPaths.contains { $0 == "/spec/\(field)" || $0.hasPrefix("/spec/\(field)/") }

@@ -4,6 +4,9 @@ import KubeCore
 
 /// Nothing holds a sync, or the end of a workload that an agent has created, so the writes before them must allow for them.
 extension EffectSearch {
+    /// Leases that end within this time of each other end together, as those of one deployment of several workloads do.
+    private static let sameEnd: Duration = .seconds(900)
+
     /// A first or a shorter lease on a running workload stops its pods as its deletion does, only later.
     mutating func searchLateLease() {
         let isAnnotated: Bool =
@@ -28,8 +31,14 @@ extension EffectSearch {
     mutating func lossInSync(of live: LivePods) -> PodLoss? {
         // The earlier changes become known only after the neighbors were read.
         if change.state.managers.isSynced, change.through == nil, !isDeletion { _ = answer(to: .budgets) }
-        let isPending: Bool = change.synced?.restoresTemplate == true && !isDeletion
-        guard change.changesTemplate ? change.takesSynced("template") || isPending : isPending else { return nil }
+        let strategy: RolloutStrategy = RolloutStrategy(of: change.kind, change.after, replicas: live.replicas)
+        // A sync can also release a rollout that is held back, whoever has changed the template.
+        let isHeld: Bool =
+            change.state.managers.isSynced && live.hasOutdated && (!strategy.replacesPods || strategy.partition > 0)
+        guard !isDeletion,
+            isHeld || change.synced?.restoresTemplate == true
+                || (change.changesTemplate && change.takesSynced("template"))
+        else { return nil }
         func reversal(from spec: JSONValue?, least: Int?) -> (pods: LivePods, size: Int) {
             var reversal: TargetChange = change
             reversal.after = change.withSyncedStrategy(spec)?.merging(patch: Self.reload)
@@ -37,14 +46,14 @@ extension EffectSearch {
             reversal.after?["paused"] = nil
             let written: Int? =
                 change.through == nil ? spec?["replicas"].podCount : least.map { min($0, live.replicas) }
-            let size: Int = min(written ?? live.replicas, change.synced?.replicas ?? .max)
+            let size: Int = min(written ?? live.replicas, change.restoredReplicas ?? .max)
             return (LivePods(ready: change.changesTemplate ? live.ready : min(live.ready, size), of: reversal), size)
         }
         let (pods, size) = reversal(from: change.after, least: change.state.minReplicasAfter)
         var baseline: PodTurnover = pods.turnover(withoutChangeAt: size)
         if change.changesTemplate {
             // With the same strategy, it loses no more than the rollout of the change itself.
-            if change.withSyncedStrategy(change.after) == change.after { return nil }
+            if change.withSyncedStrategy(change.after) == change.after, change.after?["paused"] != true { return nil }
         } else {
             // The sync is due without this change too.
             let earlier = reversal(from: change.before, least: change.state.minReplicasBefore)
@@ -65,7 +74,7 @@ extension EffectSearch {
             ? (change.state.replicas, change.state.minReplicasAfter)
             : (change.before?["replicas"].podCount, change.after?["replicas"].podCount)
         guard change.kind == .statefulSet, let old, let new, new > old,
-            change.state.hasSyncedMinimum || change.takesSynced("replicas") || change.synced?.replicas != nil
+            change.state.hasSyncedMinimum || change.restoredReplicas != nil
         else { return }
         searchClaims(
             from: change.after?.merging(patch: ["replicas": new.json]), downTo: max(old, change.synced?.replicas ?? 0),
@@ -74,18 +83,22 @@ extension EffectSearch {
 
     /// Nil unless a sync tool is about to replace the pods of this one's workload.
     func syncedRollout(of pod: PodView) -> WorkloadState.SyncedSpec? {
-        change.state.syncedSpecs.first {
+        change.state.later.syncs.first {
             $0.value.restoresTemplate && ($0.key.kind.name, $0.key.name) == pod.workload ?? ("", "")
         }?.value
     }
 
-    /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it does not need the others then.
+    /// The same pods after the ends of leases and the next syncs. If a lease stops the target too, it needs the others only until then.
     func lasting(_ pods: [PodView]) -> [PodView] {
         func owner(of pod: PodView) -> (kind: String, name: String) { pod.workload ?? (TargetKind.pod.name, pod.name) }
         let own: (kind: String, name: String) =
             (change.kind == .pod ? pods.first(where: isOfTarget).map(owner) : nil) ?? (change.kind.name, change.target)
         var gone: Set<String> = []
-        for (id, replicas) in change.state.lastingReplicas {
+        let ends: [WorkloadID: Timestamp] = change.state.later.leases
+        let ownEnd: Timestamp? = ends.first { ($0.key.kind.name, $0.key.name) == own }?.value
+        var remaining: [WorkloadID: Int] = change.state.later.syncs.compactMapValues(\.replicas)
+        for (id, end) in ends where ownEnd.map({ end + Self.sameEnd < $0 }) ?? true { remaining[id] = 0 }
+        for (id, replicas) in remaining {
             if (id.kind.name, id.name) == own {
                 if replicas == 0 { return pods }
                 // `searchWorkload` judges the smaller size, and only a StatefulSet keeps the replacement of a deleted pod instead.
@@ -122,28 +135,30 @@ extension TargetChange {
     /// Other leases can end early at the same time, so the target cannot count on their pods, although it has a lease too.
     var endingEarly: TargetChange {
         var change: TargetChange = self
-        change.state.lastingReplicas[WorkloadID(kind, target)] = nil
+        change.state.later.leases[WorkloadID(kind, target)] = nil
         return change
     }
 
     /// Nil unless a sync tool is about to restore them.
     func syncedReplicas(of kind: TargetKind, _ name: String) -> Int? {
-        state.lastingReplicas[WorkloadID(kind, name)].flatMap { $0 > 0 ? $0 : nil }
+        state.later.syncs[WorkloadID(kind, name)]?.replicas.flatMap { $0 > 0 ? $0 : nil }
     }
 }
 
 extension GateContext {
     /// The changes with what the ends of leases and the next syncs will leave of each workload, whatever depends on its pods by then.
     func withLaterEnds(_ changes: [TargetChange], in namespace: String) -> [TargetChange] {
-        let synced: [WorkloadID: WorkloadState.SyncedSpec] = syncedSpecs(in: namespace)
-        var replicas: [WorkloadID: Int] = synced.compactMapValues(\.replicas)
+        var later: WorkloadState.LaterEnds = WorkloadState.LaterEnds(syncs: syncedSpecs(in: namespace))
         for lease in commitments.leases
         where lease.namespace == namespace && lease.endedAt == nil && lease.isForeign != true
             && lease.ending.isCreated == true
-        { replicas[lease.id] = 0 }
+        {
+            // A lease has no end until its workload has been read.
+            later.leases[lease.id] = lease.until ?? now + (lease.duration?.duration ?? .zero)
+        }
         return changes.map { change in
             var result: TargetChange = change
-            (result.state.lastingReplicas, result.state.syncedSpecs) = (replicas, synced)
+            result.state.later = later
             if change.through != nil {
                 result.state.hasSyncedMinimum =
                     change.autoscalesSyncedReplicas

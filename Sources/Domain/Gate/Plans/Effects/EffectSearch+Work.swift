@@ -192,8 +192,9 @@ extension EffectSearch {
         {
             possible = losses(of: restarted, under: range)
         }
-        if change.through == nil, live.hasOutdated, let size = change.syncedReplicas(of: change.kind, change.target),
-            size < change.after?["replicas"].podCount ?? 0, var loss = losses(of: live, under: size...size).last
+        if change.through == nil, live.hasOutdated, let size = change.restoredReplicas,
+            size > 0, size < change.after?["replicas"].podCount ?? 0,
+            var loss = losses(of: live, under: size...size).last
         {
             loss.isAfterSync = true
             possible.append(loss)

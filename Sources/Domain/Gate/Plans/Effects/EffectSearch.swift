@@ -57,9 +57,7 @@ struct EffectSearch {
         }
         if let defaultedPods { _ = answer(to: defaultedPods) }
         // Concurrent writes and syncs become known after the neighbors were read, so nothing answers a query that only they cause.
-        let meetsWrite: Bool =
-            !change.state.otherTransitions.isEmpty || change.synced != nil
-        if !unasked.isEmpty, meetsWrite, !change.state.neighbors.answers.isEmpty, found.isEmpty {
+        if !unasked.isEmpty, !change.state.neighbors.answers.isEmpty, found.isEmpty, meetsOtherWrite {
             add(.unknown, "has unknown effects together with another write that stops pods")
         }
         if policies.allows(.repair, on: change.kind), change.through == nil, !isDeletion { repair = searchRepair() }
@@ -69,6 +67,11 @@ struct EffectSearch {
         {
             searchSelectors()
         }
+    }
+
+    private var meetsOtherWrite: Bool {
+        !change.state.otherTransitions.isEmpty || change.synced != nil
+            || change.reloads.contains { change.state.later.syncs[WorkloadID($0.kind, $0.target)] != nil }
     }
 
     /// Also knows what the requester has done before, and the GPUs of the pods that exist.
@@ -121,6 +124,7 @@ struct EffectSearch {
     mutating func searchWorkload(in other: TargetChange, causedBy cause: String) {
         var (other, search): (TargetChange, EffectSearch) = (other, self)
         other.state.neighbors = change.state.neighbors
+        other.state.later = change.state.later
         // Workloads that share a disruption budget restart at the same time.
         other.state.otherTransitions = (change.state.otherTransitions + restarts).filter { !$0.isAbout(other) }
         (search.decoded, search.found, search.transition, search.emptiedServices) = (DecodedChange(other), [], nil, [])
