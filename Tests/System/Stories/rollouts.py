@@ -837,7 +837,8 @@ class RolloutStory(Team):
 
     def synced_at_once(self):
         """A replica that a sync takes back covers no restart, whether it comes with the write or before it."""
-        settings = self.admin.named("argocd-controller").apply(make("ConfigMap", "settings", self.name, data={"a": "1"}))
+        settings = make("ConfigMap", "settings", self.name, data={"a": "1"})
+        self.admin.named("argocd-controller").apply(settings)
         item, words = self.synced_store(), "when a sync tool reverts it"
         both = {"spec": image(2) | {"replicas": 2}}
         self.refused(lambda: self.agent.patch(item, both, media="strategic-merge-patch+json"), words)
