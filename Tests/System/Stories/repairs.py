@@ -402,8 +402,9 @@ class RepairStory(RolloutStory):
             until("the neighbor has shrunk", lambda: self.status(neighbor).get("replicas") == 1)
 
         self.finish_check(shrink, code=0)
-        until("it stops", lambda: self.status(task)["phase"] != "Applying", every=1)
-        require("PodDisruptionBudget all" in self.status(task)["message"], self.status(task)["message"])
+        until("it asks again", lambda: self.status(task)["phase"] == "AwaitingApproval", every=1)
+        plan = str(self.status(task)["plan"])
+        require("PodDisruptionBudget all requires 3" in plan, f"the new plan does not name the breach: {plan}")
         self.note = "the budget held"
 
     def reloaded_defaults(self):
